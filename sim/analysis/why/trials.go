@@ -143,8 +143,8 @@ func (x *changeSearch) forEach(all []*trial, play func(*trial)) {
 	group.Wait()
 }
 
-// scenarioOf returns the scenario with the changes of a trial. If there is none, it returns nil and
-// sets the result of the trial.
+// scenarioOf returns the scenario with the changes of a trial, which runs for at least as long as the
+// unchanged one. If there is none, it returns nil and sets the result of the trial.
 func (x *changeSearch) scenarioOf(t *trial) *variant {
 	if t.onText = t.probe == nil && (t.onText || x.onText || !x.canApply(t.changes)); !t.onText {
 		v := newVariant(x.scenario)
@@ -155,6 +155,7 @@ func (x *changeSearch) scenarioOf(t *trial) *variant {
 			t.result = void
 			return nil
 		}
+		v.Scenario = *replay.Lasting(&v.Scenario, x.base)
 		return v
 	}
 	text, _, err := x.editedFile(t.changes)
@@ -174,7 +175,7 @@ func (x *changeSearch) scenarioOf(t *trial) *variant {
 	}
 	s, t.file = file.Scenario, file.Text
 	s.Seed, s.Expect = x.options.Seed, nil
-	return &variant{Scenario: *s, newCharter: true}
+	return &variant{Scenario: *replay.Lasting(s, x.base), newCharter: true}
 }
 
 // playWithoutMachines plays a trial, or leaves its result at leftOut if it needs real Raft. Most
