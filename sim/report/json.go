@@ -15,6 +15,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/check"
 	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/inforce"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -50,6 +51,8 @@ type jsonRun struct {
 
 	Bargaining []map[string]any `json:"bargaining,omitempty"` // the plans over which capitals bargained, or for which they have points; for the keys, see bargainingObjects
 
+	InForce inforce.JSON `json:"in_force"` // the terms in force at the end
+
 	With []string `json:"with,omitempty"` // the steps that were added to the file
 
 	Causes []cause           `json:"causes,omitempty"` // the technical causes of the whole run
@@ -81,6 +84,14 @@ type jsonPlan struct {
 	FaultsTogether bool  `json:"faults_together,omitempty"` // none of them matters alone
 
 	WithoutFaults terms.Outcome `json:"without_faults,omitempty"` // the outcome of the same run without faults, if that is another
+
+	BrokenConstraints []jsonConstraint `json:"broken_constraints,omitempty"` // if it is adopted; only in a run
+}
+
+// jsonConstraint is the JSON of a constraint under "deals".
+type jsonConstraint struct {
+	If   []terms.Test `json:"if"`
+	Then []terms.Test `json:"then"`
 }
 
 // jsonAnswer is the JSON of a party's answer to the present text of a plan.
@@ -163,8 +174,13 @@ func object(run *Run) any {
 	}
 	w := run.words().atEnd(r, d.known)
 	for i := range r.Plans {
-		o.Plans = append(o.Plans, planObject(w, &r.Plans[i]))
+		plan := planObject(w, &r.Plans[i])
+		for _, c := range run.brokenConstraints(&r.Plans[i]) {
+			plan.BrokenConstraints = append(plan.BrokenConstraints, jsonConstraint{c.If, c.Then})
+		}
+		o.Plans = append(o.Plans, plan)
 	}
+	o.InForce = w.termsAtEnd(run).JSON()
 	for _, f := range run.findings() {
 		o.Findings = append(o.Findings, jsonFinding{f.Text, f.Held, f.Found, f.Pos.Line, f.Unjudged, d.of(&f)})
 	}

@@ -42,11 +42,14 @@ func Plans(run *Run) []PlanEnding {
 	return run.shown(endings(run, run.known()))
 }
 
-// shown returns copies of endings, with the marks that the reader of the run gets.
+// shown returns copies of endings, with the marks and notes that the reader of the run gets.
 func (run *Run) shown(endings []PlanEnding) []PlanEnding {
-	all := slices.Clone(endings)
+	all, w := slices.Clone(endings), run.words()
 	for i := range all {
 		all[i].Lines = slices.Clone(all[i].Lines)
+		for _, note := range w.constraintNotes(run, all[i].told.View) {
+			all[i].Lines = append(all[i].Lines, Line{Text: note})
+		}
 	}
 	for _, p := range all {
 		for i := range p.Lines {

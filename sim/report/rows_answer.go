@@ -14,21 +14,24 @@ import (
 // This file answers a typed move. Like [Words.Book], its exported methods are for Parley's own packages.
 
 // Answer writes the row of the last move of a record after a word such as "RECORDED:". Unless the record has its
-// beginning, the row has no count, and does not say whom the vote needs.
+// beginning, the row has no count, and does not say whom the vote needs,
+// or which agreement the plan contradicts.
 func (w Words) Answer(word string, record []terms.Entry, o Options) string {
 	t := newTeller(w.withZone())
 	t.tellsNeeds = true
-	var all []rows.Row
-	for i := range record {
-		all = t.entry(&record[i], &sim.Fate{})
+	for i := range len(record) - 1 {
+		t.entry(&record[i], &sim.Fate{})
 	}
-	row, last := all[len(all)-1], &record[len(record)-1]
+	before, last := t.tableOf(t.state.Plans()), &record[len(record)-1]
+	all := t.entry(last, &sim.Fate{})
+	row := all[len(all)-1]
 	for _, passed := range slices.Backward(all[:len(all)-1]) {
 		row.Effects = slices.Concat([]rows.Effect{{Text: "a deadline passed before this move"}}, passed.Effects, row.Effects)
 	}
 	if v, has := t.state.Plan(last.Move.Plan); has && v.Outcome == terms.Open && !last.Result.Refused {
 		row.Effects = append(row.Effects, rows.Effect{Text: t.stillNeeds(&v), Look: text.Bold})
 	}
+	row.Effects = append(row.Effects, t.newContradictions(before, t.tableOf(t.state.Plans()), last.Move.Plan)...)
 	p := text.NewPage(o)
 	rows.Answer(p, word, &row)
 	return p.String()

@@ -29,6 +29,7 @@ func (p *page) rowsResult(d *diagnosis) {
 	if len(d.plans) != 1 {
 		p.Gap()
 	}
+	p.termsInForce(p.words, run)
 	p.label("Pledges", p.words.pledgeLines(run.Report.Pledges)...)
 	if !run.NoMachines {
 		isHarmless := d.changedNoOutcome() && !slices.ContainsFunc(failures, func(f failure) bool { return f.isByFault })
@@ -97,6 +98,7 @@ func (p *page) planResult(run *Run, told *account.Plan, shown []terms.PlanView) 
 			p.label("Note", w.againstExtension(a)...)
 			p.label("Open", w.requests(a)...)
 		}
+		p.label("Note", w.constraintNotes(run, v)...)
 	}
 }
 

@@ -131,6 +131,7 @@ func (p *page) story(d *diagnosis) {
 		p.line(text.Plain, politics, "No plan was proposed.")
 	}
 	p.pledges(run.Report.Pledges)
+	p.termsInForce(run.words().atEnd(run.Report, d.known), run)
 	p.ownLimits(run)
 	if !run.NoMachines {
 		p.section("What the nodes did")

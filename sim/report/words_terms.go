@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -110,6 +112,23 @@ func (w Words) likeText(v *terms.PlanView, shown []terms.PlanView) (like string,
 		}
 	}
 	return like, articles
+}
+
+// brokenConstraints returns the constraints under "deals" that an adopted plan breaks. A party's copy has
+// none: they are the author's assumptions, and are not in the record.
+func (r *Run) brokenConstraints(v *terms.PlanView) []scenarios.Requirement {
+	if r.party != "" || v.Agreement == nil {
+		return nil
+	}
+	return feasible.BrokenLinks(r.Scenario, v.Terms)
+}
+
+// constraintNotes has a sentence for each constraint that an adopted plan breaks.
+func (w Words) constraintNotes(run *Run, v *terms.PlanView) []string {
+	return each(run.brokenConstraints(v), func(c scenarios.Requirement) string {
+		return `The plan breaks a constraint under "deals": ` + w.Limit(c.If) + " needs " + w.Limit(c.Then) +
+			". The vote ignores constraints."
+	})
 }
 
 func details(kind LineKind, all []string) []Line {

@@ -18,18 +18,43 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// PlanText words the accounts of plans and the pledges for people, and returns the plans as --json
-// prints them. If n is nil and an answer is missing, it finds out who reaches whom.
+// ToldPlans is what a command can print of plans.
+type ToldPlans struct {
+	Text string
+	JSON []any
+
+	// The table of the terms in force among these plans. The text is "" if there are none.
+	InForceText string
+	InForceJSON any
+}
+
+// PlanText returns the Text and the JSON of [TellPlans].
 func PlanText(ctx context.Context, e *console.Env, c *cli.Context, s *Session, plans []terms.PlanView,
 	pledges []terms.PledgeView, n *host.Network) (string, []any, error) {
+	told, err := TellPlans(ctx, e, c, s, plans, pledges, n)
+	return told.Text, told.JSON, err
+}
+
+// WithTerms returns the text, followed by the terms in force.
+func (t ToldPlans) WithTerms() string {
+	if t.InForceText == "" {
+		return t.Text
+	}
+	return t.Text + "\n" + t.InForceText
+}
+
+// TellPlans words the accounts of plans and the pledges for people, and returns the plans as --json
+// prints them. If n is nil and an answer is missing, it finds out who reaches whom.
+func TellPlans(ctx context.Context, e *console.Env, c *cli.Context, s *Session, plans []terms.PlanView,
+	pledges []terms.PledgeView, n *host.Network) (ToldPlans, error) {
 	charter, err := s.ReadCharter(ctx)
 	if err != nil {
-		return "", nil, err
+		return ToldPlans{}, err
 	}
 	words := s.Words(charter)
 	incidents, err := s.TellRecord(ctx, words, plans)
 	if err != nil {
-		return "", nil, err
+		return ToldPlans{}, err
 	}
 	network := sync.OnceValue(func() *host.Network {
 		if n != nil {
@@ -62,7 +87,8 @@ func PlanText(ctx context.Context, e *console.Env, c *cli.Context, s *Session, p
 	if note != "" {
 		blocks = append(blocks, e.Wrap(c, note))
 	}
-	return strings.Join(blocks, "\n"), asJSON, nil
+	table := words.TermsInForce(plans)
+	return ToldPlans{strings.Join(blocks, "\n"), asJSON, table.Text(e.Style(c)), table.JSON()}, nil
 }
 
 // TellRecord gives words the record, since a tally does not tell a consent from a silence. It returns

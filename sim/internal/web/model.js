@@ -77,6 +77,8 @@ export class Run {
     this.recordTimes = [];
     this.plans = new Map(); // for each plan's id, a Track with the state after each number of moves
     this.pledges = new Track([]);
+    this.termRows = []; // of all tables of the terms in force
+    this.terms = new Track({ rows: [], notes: [] });
     this.messages = [];
     this.messageCount = 0;
     this.leftOut = {};
@@ -116,6 +118,10 @@ export class Run {
       this.plans.get(state.plan).push(state.k, state);
     }
     for (const { k, list } of all(film.pledges)) this.pledges.push(k, list);
+    for (const table of all(film.terms)) {
+      this.termRows.push(...all(table.new));
+      this.terms.push(table.k, { rows: all(table.rows).map((i) => this.termRows[i]), notes: all(table.notes) });
+    }
     this.agreements = film.agreements ?? this.agreements;
     if (film.course) this.readCourse(film.course);
     if (film.messages) this.readMessages(film.messages);

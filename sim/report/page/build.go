@@ -78,6 +78,7 @@ func filmOf(run *Run) filmRun {
 	politics.book().Know(known)
 	f.Needs = commonNeeds(s.Plans, politics.words)
 	politics.political = run.NoMachines
+	politics.hidesIndexes = run.NoMachines || r.On == string(sim.Direct)
 	applied, waiting := time.Duration(0), f.waitingSteps()
 	for i := range r.Record {
 		applied = max(applied, machines.first[i]) // a move that no machine has applied gets the time of the previous move

@@ -25,6 +25,9 @@ type politics struct {
 	history    copies.History
 	stakes     stakes
 	political  bool // no line is marked as one about machines
+
+	terms        sentTerms
+	hidesIndexes bool // there was no log, or the reader is not told of it
 }
 
 // A page has the state of a plan after every move. These limits keep its size in proportion to the
@@ -42,13 +45,16 @@ func newPolitics(s *scenarios.Scenario) *politics {
 
 func (p *politics) book() *account.Book { return p.words.Book() }
 
-// take applies the next move of the record, and adds to out the plans and pledges that have changed.
+// take applies the next move of the record, and adds to out the plans, terms and pledges that have changed.
 func (p *politics) take(e *terms.Entry, out *happenings) {
 	p.conference.Take(e)
 	p.history.Note(p.conference.State, e)
 	p.stakes.take(p.conference.State, e, p.words)
 	p.k++
 	out.Plans = append(out.Plans, p.changed()...)
+	if len(e.Result.Events) > 0 { // no agreement changes without one
+		out.Terms = append(out.Terms, p.changedTerms()...)
+	}
 	if list := p.words.Pledges(p.conference.State.Pledges()); !slices.Equal(list, p.pledged) {
 		out.Pledges = append(out.Pledges, pledges{p.k, list})
 		p.pledged = list

@@ -13,7 +13,8 @@ Exit status:
   2  invalid arguments, or no cluster was found
   3  a node could not be stopped`
 
-const plansHelp = `Shows the terms, votes and outcome of every plan proposed on a cluster.
+const plansHelp = `Shows the terms, votes and outcome of every plan proposed on a cluster,
+and then a table of the terms that are in force.
 
 Examples:
   parley plans

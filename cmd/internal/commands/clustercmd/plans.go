@@ -20,11 +20,11 @@ func PlanCommands(e *console.Env) []*cli.Command {
 				return err
 			}
 			s.ReadOpenPlans(ctx, &state)
-			text, plans, err := connect.PlanText(ctx, e, c, s, state.Plans, state.Pledges, nil)
+			told, err := connect.TellPlans(ctx, e, c, s, state.Plans, state.Pledges, nil)
 			if err != nil {
 				return err
 			}
-			return e.Output(c, plans, text)
+			return e.Output(c, told.JSON, told.WithTerms())
 		}),
 	}, {
 		Name: "plan", Usage: "show one plan's terms, votes and outcome", ArgsUsage: "PLAN", Description: planHelp,

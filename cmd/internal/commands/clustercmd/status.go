@@ -39,6 +39,7 @@ func StatusCommand(e *console.Env) *cli.Command {
 type shownStatus struct {
 	*host.ConferenceStatus
 	Plans        []any `json:"plans"`
+	InForce      any   `json:"in_force,omitempty"`      // nil if the plans or the record could not be read
 	RecordUnread bool  `json:"record_unread,omitempty"` // the plans lack what only the record tells
 
 	text string

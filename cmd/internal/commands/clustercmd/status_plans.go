@@ -57,10 +57,10 @@ func outcomeLines(plans []terms.PlanView, reason string) (lines string) {
 // readPlans sets the plans for --json, and returns their text for --verbose.
 func (shown *shownStatus) readPlans(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) string {
 	st := shown.ConferenceStatus
-	told, plans, err := connect.PlanText(ctx, e, c, s, st.Plans, st.Pledges, st.Network)
+	told, err := connect.TellPlans(ctx, e, c, s, st.Plans, st.Pledges, st.Network)
 	if err == nil {
-		shown.Plans = plans
-		return told
+		shown.Plans, shown.InForce = told.JSON, told.InForceJSON
+		return told.Text
 	}
 	shown.RecordUnread = true
 	if charter, err := s.ReadCharter(ctx); err == nil {

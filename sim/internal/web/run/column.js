@@ -7,6 +7,7 @@ import { sign } from "../outcome.js";
 import { Story } from "../story.js";
 import { Details } from "./details.js";
 import { Head, leadsWithReason } from "./head.js";
+import { InForce } from "./inforce.js";
 import { Record } from "./record.js";
 import { articlesOf } from "./texts.js";
 import { Timeline } from "./timeline.js";
@@ -51,6 +52,7 @@ export class Column {
     this.machines = run.political ? undefined : new Machines(seek, details);
     this.notice = this.machines && hooks.noticeOf?.(run);
     this.story = new Story(hooks.goTo);
+    this.inForce = new InForce();
     this.why = h("section.reasons");
     this.failure = h("p.notice");
     this.warnings = h("section.card.warnings");
@@ -62,8 +64,8 @@ export class Column {
     this.talks = [];
     const hasLogs = run.logs.length > 0; // of real nodes, only the record says what each has stored
     this.el = h("section.run", { "aria-label": run.label || run.title }, run.label ? h("p", {}, h("em.run-label", {}, run.label)) : null,
-      this.failure, this.notice?.el, this.head.el, this.timeline.el, this.machines?.el ?? details.el, this.warnings, !hasLogs && this.ofMachines,
-      this.background, h("div.after", {}, this.story.el, this.why), hasLogs && this.ofMachines, this.verdicts);
+      this.failure, this.notice?.el, this.head.el, this.timeline.el, this.machines?.el ?? details.el, this.warnings, this.inForce.el,
+      !hasLogs && this.ofMachines, this.background, h("div.after", {}, this.story.el, this.why), hasLogs && this.ofMachines, this.verdicts);
     this.fill();
   }
 
@@ -167,6 +169,7 @@ export class Column {
     this.timeline.show(exact, drawn, plans);
     this.machines?.showLogs(this.timeline.frame?.roomForLogs);
     this.record?.show(exact);
+    this.inForce.show(run, isLast ? Infinity : run.moves(exact.t));
     this.did.hidden = this.verdicts.hidden = !isLast; // they tell of the whole run
     this.showReasons(plan, run.pledges.at(run.moves(moment.t)));
   }

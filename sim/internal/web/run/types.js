@@ -33,6 +33,8 @@
  *   badge: string, badgeSign: string, headline: string, reason: string,
  *   opening?: string, why?: string, harmless?: string, parties: Party[], lines: Line[], steps: string[][] | null}} Plan
  */
+/** @typedef {{term: string, value: string, agreement: string, index?: number, until: string, sameTerm?: boolean}} TermRow */
+/** @typedef {{rows: TermRow[], notes: string[]}} Terms */
 /** @typedef {{text: string, held: boolean, found?: string}} Finding */
 /** @typedef {{line: number, text: string, cure: string}} Warning */
 /** @typedef {{headline: string, lead: string[]}} Trouble */

@@ -526,6 +526,8 @@
       this.recordTimes = [];
       this.plans = /* @__PURE__ */ new Map();
       this.pledges = new Track([]);
+      this.termRows = [];
+      this.terms = new Track({ rows: [], notes: [] });
       this.messages = [];
       this.messageCount = 0;
       this.leftOut = {};
@@ -564,6 +566,10 @@
         this.plans.get(state.plan).push(state.k, state);
       }
       for (const { k, list } of all(film2.pledges)) this.pledges.push(k, list);
+      for (const table3 of all(film2.terms)) {
+        this.termRows.push(...all(table3.new));
+        this.terms.push(table3.k, { rows: all(table3.rows).map((i) => this.termRows[i]), notes: all(table3.notes) });
+      }
       this.agreements = film2.agreements ?? this.agreements;
       if (film2.course) this.readCourse(film2.course);
       if (film2.messages) this.readMessages(film2.messages);
@@ -2051,6 +2057,50 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     if (plans.length <= MOST_PLANS) return plans.map(({ title }, i) => `${title}: ${results[i]}.`).join(" ");
     const counts = [...new Set(results)].map((result) => `${results.filter((other) => other === result).length} ${result}`);
     return `${plans.length} plans: ${counts.join("; ")}.`;
+  }
+
+  // sim/internal/web/run/inforce.js
+  var InForce = class {
+    constructor() {
+      this.el = h("section.card.in-force-terms", { hidden: true });
+      this.shown = void 0;
+    }
+    /**
+     * @param {Run} run
+     * @param {number} moves how many are in the record at the moment
+     */
+    show(run, moves) {
+      const terms = run.terms.at(moves);
+      if (terms === this.shown) return;
+      this.shown = terms;
+      this.el.hidden = !terms.rows.length;
+      if (this.el.hidden) return put(this.el);
+      const hasIndexes = !run.political && terms.rows.some((row) => row.index);
+      const heads = ["Term", "Value", "Agreement", ...hasIndexes ? ["Index"] : [], "Until"];
+      const table3 = h(
+        "table",
+        {},
+        h("thead", {}, h("tr", {}, heads.map((text) => h("th", { scope: "col" }, text)))),
+        h("tbody", {}, terms.rows.map((row) => rowOf(row, hasIndexes)))
+      );
+      put(
+        this.el,
+        h("h3", {}, "Terms in force"),
+        h("div.table.tall", { tabindex: 0, role: "group", "aria-label": "Terms in force" }, table3),
+        terms.notes.map((text) => h("p.notice", {}, text))
+      );
+    }
+  };
+  function rowOf(row, hasIndexes) {
+    return h(
+      "tr",
+      {},
+      h("th", { scope: "row", dir: "auto" }, row.sameTerm ? h("span.sr", {}, row.term) : row.term),
+      h("td", { dir: "auto" }, row.value),
+      h("td", {}, row.agreement),
+      hasIndexes && h("td.num", {}, String(row.index ?? "")),
+      h("td", {}, row.until)
+    );
   }
 
   // sim/internal/web/run/record.js
@@ -6541,6 +6591,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.machines = run.political ? void 0 : new Machines(seek, details);
       this.notice = this.machines && hooks.noticeOf?.(run);
       this.story = new Story(hooks.goTo);
+      this.inForce = new InForce();
       this.why = h("section.reasons");
       this.failure = h("p.notice");
       this.warnings = h("section.card.warnings");
@@ -6560,6 +6611,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         this.timeline.el,
         this.machines?.el ?? details.el,
         this.warnings,
+        this.inForce.el,
         !hasLogs && this.ofMachines,
         this.background,
         h("div.after", {}, this.story.el, this.why),
@@ -6660,6 +6712,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.timeline.show(exact, drawn, plans);
       this.machines?.showLogs(this.timeline.frame?.roomForLogs);
       this.record?.show(exact);
+      this.inForce.show(run, isLast ? Infinity : run.moves(exact.t));
       this.did.hidden = this.verdicts.hidden = !isLast;
       this.showReasons(plan, run.pledges.at(run.moves(moment.t)));
     }

@@ -1,0 +1,116 @@
+// Package inforce computes the table of the terms that are in force, and finds the agreements that contradict
+// each other. It knows only what the record gives: nothing of scenarios, faults or nodes. Package report words it.
+package inforce
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// Table has the terms of all agreements that are in force.
+type Table struct {
+	Agreements     int   // how many are in force, with or without terms
+	Rows           []Row // by term, and then in the order of adoption
+	Contradictions []Contradiction
+}
+
+// Row is the value that one agreement gives a term.
+type Row struct {
+	Term    string
+	Value   terms.Value
+	Plan    string
+	Version int
+	Index   uint64 // of the entry that adopted the plan; 0 if it is not known
+
+	Until terms.Instant     // see [terms.Agreement]
+	While []terms.Condition // likewise
+}
+
+// Contradiction is a pair of agreements that bind a common capital, and give a term different values.
+type Contradiction struct {
+	Plans    [2]string `json:"plans"`    // in the order of adoption
+	Terms    []string  `json:"terms"`    // to which they give different values
+	Capitals []string  `json:"capitals"` // that both bind
+}
+
+// Of returns the table for the plans of a conference. indexOf returns the index of the entry that adopted a plan.
+func Of(charter *terms.Charter, plans []terms.PlanView, indexOf func(*terms.PlanView) uint64) Table {
+	var agreed []*terms.PlanView
+	for i := range plans {
+		if a := plans[i].Agreement; a != nil && a.Status == terms.InForce {
+			agreed = append(agreed, &plans[i])
+		}
+	}
+	if agreed == nil {
+		return Table{}
+	}
+	slices.SortStableFunc(agreed, func(a, b *terms.PlanView) int {
+		return cmp.Or(cmp.Compare(a.DecidedAt, b.DecidedAt), cmp.Compare(indexOf(a), indexOf(b)))
+	})
+	t, byTerm := Table{Agreements: len(agreed)}, termOrder(charter)
+	for i, v := range agreed {
+		for _, s := range v.Terms {
+			t.Rows = append(t.Rows, Row{s.Term, s.Value, v.ID, v.Version, indexOf(v), v.Agreement.Until, v.Agreement.While})
+		}
+		for _, earlier := range agreed[:i] {
+			if c, found := contradiction(earlier, v); found {
+				slices.SortFunc(c.Terms, byTerm)
+				t.Contradictions = append(t.Contradictions, c)
+			}
+		}
+	}
+	slices.SortStableFunc(t.Rows, func(a, b Row) int { return byTerm(a.Term, b.Term) })
+	return t
+}
+
+// termOrder compares terms by name. The order of the charter would not do: a cluster with an open agenda
+// learns its terms from the proposals, and a simulation of the same file has them from the start.
+func termOrder(charter *terms.Charter) func(a, b string) int {
+	titles := make(map[string]string, len(charter.Terms))
+	for i := range charter.Terms {
+		titles[charter.Terms[i].ID] = charter.Terms[i].Title
+	}
+	name := func(id string) string { return strings.ToLower(cmp.Or(titles[id], id)) }
+	return func(a, b string) int { return cmp.Or(cmp.Compare(name(a), name(b)), cmp.Compare(a, b)) }
+}
+
+func contradiction(a, b *terms.PlanView) (c Contradiction, found bool) {
+	c.Plans = [2]string{a.ID, b.ID}
+	for _, s := range a.Terms {
+		differs := func(other terms.Setting) bool { return other.Term == s.Term && !other.Value.Equal(s.Value) }
+		if slices.ContainsFunc(b.Terms, differs) {
+			c.Terms = append(c.Terms, s.Term)
+		}
+	}
+	if c.Terms == nil {
+		return c, false
+	}
+	for _, id := range a.Agreement.Bound {
+		if slices.Contains(b.Agreement.Bound, id) {
+			c.Capitals = append(c.Capitals, id)
+		}
+	}
+	return c, c.Capitals != nil
+}
+
+// Value returns the value that an agreement gives a term.
+func (t Table) Value(plan, term string) terms.Value {
+	for i := range t.Rows {
+		if r := &t.Rows[i]; r.Plan == plan && r.Term == term {
+			return r.Value
+		}
+	}
+	return terms.Value{}
+}
+
+// NewSince returns the contradictions that an earlier table lacks.
+func (t Table) NewSince(earlier Table) []Contradiction {
+	known := map[[2]string]bool{}
+	for _, c := range earlier.Contradictions {
+		known[c.Plans] = true
+	}
+	return slices.DeleteFunc(slices.Clone(t.Contradictions), func(c Contradiction) bool { return known[c.Plans] })
+}

@@ -1,0 +1,95 @@
+package report
+
+import (
+	"fmt"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/inforce"
+	"github.com/parley-sim/parley/sim/report/internal/rows"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// mostContradictions is how many are put into words. Their number grows with the square of the agreements.
+const mostContradictions = 10
+
+// TermsInForce returns the table of the terms in force, given all plans. The Words should have taken the
+// record, which has the indexes. Like [Words.Book], it is for Parley's own packages.
+func (w Words) TermsInForce(plans []terms.PlanView) inforce.Told {
+	w = w.withZone()
+	t := inforce.Told{Table: w.tableOf(plans)}
+	for i, r := range t.Rows {
+		t.Cells = append(t.Cells, inforce.Cells{
+			Term: w.term(r.Term), Value: w.Value(r.Term, r.Value), Agreement: fmt.Sprint(w.Plan(r.Plan), " v", r.Version),
+			Index: r.Index, Until: w.endOfRow(&r), SameTerm: i > 0 && t.Rows[i-1].Term == r.Term,
+		})
+	}
+	for i, c := range t.Contradictions {
+		if i == mostContradictions {
+			t.Notes = append(t.Notes, fmt.Sprintf("In all, %d pairs of agreements contradict each other.", len(t.Contradictions)))
+			break
+		}
+		t.Notes = append(t.Notes, fmt.Sprintf("%s and %s give %s different values. Both bind %s. Neither replaces the other.",
+			w.Plan(c.Plans[0]), w.Plan(c.Plans[1]), w.Terms(c.Terms), w.Amid(c.Capitals)))
+	}
+	return t
+}
+
+func (w Words) tableOf(plans []terms.PlanView) inforce.Table {
+	return inforce.Of(w.charter, plans, w.book.AdoptionIndex)
+}
+
+// endOfRow words the column UNTIL.
+func (w Words) endOfRow(r *inforce.Row) string {
+	switch {
+	case len(r.While) > 0:
+		condition := "as long as " + w.Condition(terms.Condition{Any: r.While})
+		if r.Until == 0 {
+			return condition
+		}
+		return w.until(r.Until) + ", and after that " + condition
+	case r.Until == 0:
+		return "no end date"
+	}
+	return w.until(r.Until)
+}
+
+// termsAtEnd returns the table at the end of a run. The Words must have taken its record.
+func (w Words) termsAtEnd(run *Run) inforce.Told {
+	t := w.TermsInForce(run.Report.Plans)
+	if !run.hasIndexes() {
+		return t.WithoutIndexes()
+	}
+	return t
+}
+
+// termsInForce writes the table at the end of a run. Of a single agreement, the result has told all.
+func (p *page) termsInForce(w Words, run *Run) {
+	if t := w.termsAtEnd(run); t.Agreements > 1 && len(t.Rows) > 0 {
+		t.Print(p.Page)
+		p.Gap()
+	}
+}
+
+// newContradictions remarks on the contradictions that a move on a plan has brought about.
+func (w Words) newContradictions(before, after inforce.Table, plan string) (remarks []rows.Effect) {
+	for _, c := range after.NewSince(before) {
+		other, own := c.Plans[0], c.Plans[1]
+		if other == plan {
+			other, own = own, other
+		}
+		where := "in " + w.Plan(own)
+		if own == plan {
+			where = "here"
+		}
+		for _, term := range c.Terms {
+			remark := fmt.Sprintf("%s is %s %s, but %s in %s, which is also in force", w.Terms([]string{term}),
+				w.Value(term, after.Value(own, term)), where, w.Value(term, after.Value(other, term)), w.Plan(other))
+			remarks = append(remarks, rows.Effect{Text: remark, Look: text.Unsure})
+		}
+	}
+	if more := len(remarks) - mostContradictions; more > 0 {
+		rest := "and " + text.Count(more, "more difference") + `: see "parley plans"`
+		remarks = append(remarks[:mostContradictions], rows.Effect{Text: rest, Look: text.Unsure})
+	}
+	return remarks
+}

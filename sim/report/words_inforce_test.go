@@ -1,0 +1,128 @@
+package report_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+// twoBuffers has two agreements that differ on a term. The steps of border are added by each test.
+const twoBuffers = `format: 2
+capitals: [north, south, isle, hill]
+procedure: {rule: {yes: 2}}
+plans:
+  truce: {terms: {buffer: 10 km, monitors: UN}, lasts: 30d}
+  border: {terms: {buffer: 30 km}}
+script:
+  - {at: day 1, propose: truce, by: north}
+  - {at: day 2, consent: truce, by: south}
+  - {at: day 3, propose: border, by: isle}
+`
+
+func TestAnAnswerRemarksOnANewContradiction(t *testing.T) {
+	const remark = "buffer is 30 km here, but 10 km in truce, which is also in force"
+	for _, c := range []struct {
+		name     string
+		consents []string
+		want     bool
+	}{
+		{"a common capital adopts", []string{"south"}, true},
+		{"no common capital", []string{"hill"}, false},
+		{"a common capital joins", []string{"hill", "north"}, true},
+		{"it is no news", []string{"south", "hill"}, false},
+	} {
+		src := twoBuffers
+		for i, capital := range c.consents {
+			src += fmt.Sprintf("  - {at: day %d, consent: border, by: %s}\n", 4+i, capital)
+		}
+		r := play(t, parse(t, src)).Report
+		record := r.Record
+		for record[len(record)-1].Move.Verb != terms.VerbConsent {
+			record = record[:len(record)-1]
+		}
+		got := report.Clean(report.WordsForCommands(&r.Scenario.Charter).Answer("RECORDED:", record, wideRows))
+		if strings.Contains(got, remark) != c.want {
+			t.Errorf("%s: want the remark: %v, got\n%s", c.name, c.want, got)
+		}
+	}
+}
+
+func jsonText(t *testing.T, run *report.Run) string {
+	t.Helper()
+	b, err := json.Marshal(report.JSON([]report.Run{*run}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(b)
+}
+
+func TestWhereARunShowsTheTermsInForce(t *testing.T) {
+	run := play(t, parse(t, "horizon: 10d\n"+twoBuffers+"  - {at: day 4, consent: border, by: south}\n"))
+	run.NoMachines = false // so that it has a last line
+	const note = "truce and border give buffer different values. Both bind South."
+	for _, got := range []string{text(t, run, wideRows), story(t, run, wideRows)} {
+		lines := strings.Split(strings.TrimSpace(got), "\n")
+		if at := slices.Index(lines, "Terms in force"); at < 0 || !strings.Contains(lines[at+5], note) {
+			t.Errorf("want three rows and a note in\n%s", got)
+		}
+		if !strings.HasPrefix(lines[len(lines)-1], "played") {
+			t.Errorf("the last line has changed in\n%s", got)
+		}
+	}
+	var quiet strings.Builder
+	if err := report.Summary(&quiet, run, wideRows); err != nil || strings.Contains(quiet.String(), "buffer") {
+		t.Errorf("the summary is %q, error %v", &quiet, err)
+	}
+	got := jsonText(t, run)
+	for _, want := range []string{
+		`"in_force":{"terms":[{"term":"buffer",`,
+		`"contradictions":[{"plans":["truce","border"],"terms":["buffer"],"capitals":["south"]}]`,
+	} {
+		if !strings.Contains(got, want) {
+			t.Errorf("%s is missing in\n%s", want, got)
+		}
+	}
+}
+
+func TestAnAdoptedPlanThatBreaksAConstraintGetsANote(t *testing.T) {
+	const src = `format: 2
+capitals: [north, south]
+terms: {dam: {choice: [high, low]}, flow: {quantity: 0..100}}
+deals: {require: [{if: {dam: low}, then: {flow: ">= 57"}}]}
+procedure: {rule: unanimous, window: 5d}
+plans: {river: {terms: {dam: low, flow: %d}}}
+script:
+  - {at: day 1, propose: river, by: north}
+  - {at: day 2, %s: river, by: south}
+`
+	for _, c := range []struct {
+		flow         int
+		answer, copy string
+		want         bool
+	}{
+		{10, "consent", "", true},
+		{60, "consent", "", false},
+		{10, "object", "", false},
+		{10, "consent", "north", false},
+		{10, "consent", scenarios.Everyone, false},
+	} {
+		run := play(t, parse(t, fmt.Sprintf(src, c.flow, c.answer)))
+		if c.copy != "" {
+			var err error
+			if run, err = run.For(c.copy); err != nil {
+				t.Fatal(err)
+			}
+		}
+		for _, got := range []string{text(t, run, wideRows), story(t, run, wideRows), jsonText(t, run)} {
+			if strings.Contains(got, "constraint") != c.want {
+				t.Errorf("%+v:\n%s", c, got)
+			}
+		}
+	}
+}
