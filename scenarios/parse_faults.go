@@ -21,7 +21,7 @@ func (p *parser) fault(k FaultKind, f value) *Fault {
 	}
 	switch k {
 	case FaultCut:
-		if v.kind == scalar {
+		if v.kind == scalar && !p.isEverything(v) {
 			p.reject(v, `a link needs two ends, as in "cut: [%s, ...]"; to cut all of %s's links, use "isolate: %s"`,
 				v.text, v.text, v.text)
 		}

@@ -54,3 +54,10 @@ func TestFaults(t *testing.T) {
 	checkEqual(t, "text of cut", s.Script[1].Text, "at 0h: cut [[kyiv, moscow], {from: paris, to: kyiv}]")
 	checkEqual(t, "text of drop", s.Script[2].Text, "at 0h: drop [kyiv, paris], rate 30%")
 }
+
+func TestCutEverything(t *testing.T) {
+	s := mustParse(t, "script: [{at: 1d, cut: everything}, {at: 2d, drop: everything, rate: 50%}]")
+	checkEqual(t, "the links", s.Script[0].Fault.Links, s.Script[1].Fault.Links)
+	n := len(s.Charter.Capitals)
+	checkEqual(t, "their number", len(s.Script[0].Fault.Links), n*(n-1))
+}

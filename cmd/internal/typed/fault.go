@@ -104,10 +104,11 @@ func sidesOf(kind scenarios.FaultKind, pieces []piece) (sides [][]string) {
 }
 
 func checkSides(kind scenarios.FaultKind, sides [][]string) error {
-	switch names := len(slices.Concat(sides...)); {
+	all := slices.Concat(sides...)
+	switch names := len(all); {
 	case kind == scenarios.FaultPartition && len(sides) < 2:
 		return errors.New("expected two or more sides, each a comma-separated list of capitals")
-	case kind == scenarios.FaultCut && names != 2:
+	case kind == scenarios.FaultCut && names != 2 && !slices.Equal(all, []string{"everything"}):
 		return errors.New(`expected the two ends of a link (to cut all of a node's links, use "parley isolate")`)
 	case DetailFlag(kind) != "" && (names == 0 || names > 2):
 		return errors.New("expected the two ends of a link, or one capital for all its links")
