@@ -67,6 +67,8 @@ func (p *linter) lint(f value) {
 	p.lintUnsettled(f.at("script").asList())
 	p.lintRandomDelays(f.at("script").asList())
 	p.lintOpenWithin(f)
+	p.lintEarlyWithin(f)
+	p.lintStart()
 	for _, v := range negatable(f) {
 		p.lintNegations(v)
 	}

@@ -173,7 +173,10 @@ func (p *parser) offset(v value) *Span {
 		s = p.calendarSpan(v)
 		s.Min, s.Max = p.sinceStart(s.Min), p.sinceStart(s.Max)
 	}
-	if s.Min > horizon {
+	if s.Min > horizon && notation == AsDate && p.lacksStart() {
+		p.rejectOnce("horizon", v, "this date is %s after the default start (%s), beyond the run's horizon (%s); %s",
+			s.Min, defaultStart, horizon, p.offerStart())
+	} else if s.Min > horizon {
 		days := max(p.daysOfScript(), int64(s.Max/terms.Day)) + int64(defaultHorizon/terms.Day)
 		p.rejectOnce("horizon", v, "this time is %s after the start, beyond the run's horizon (%s); "+
 			"use an earlier time, or set a longer horizon at the top level, such as horizon: %dd", s.Min, horizon, days)
@@ -232,7 +235,9 @@ func (p *parser) point(v value) (at terms.Instant, isWholeDay bool) {
 	s := p.scenario
 	if !spelling.IsDay(v.text) {
 		s.Dating = Dates
-		return p.date(v)
+		at, isWholeDay = p.date(v)
+		p.noteDate(v, at)
+		return at, isWholeDay
 	}
 	since, isWholeDay, err := spelling.Day(v.text)
 	if err != nil {
@@ -282,22 +287,6 @@ func (p *parser) timeLimit(v value) terms.Duration {
 		return p.sinceStart(p.length(v))
 	}
 	return p.moment(v, true).At.Sub(p.scenario.Start)
-}
-
-// startByFirstDate moves the default start back to the first date of a script, if that is earlier.
-func (p *parser) startByFirstDate(script value) {
-	s := p.scenario
-	for _, step := range script.entries {
-		for _, e := range step.value.entries {
-			if !strings.EqualFold(e.key, "at") || len(e.value.text) < len("1.3.2015") || spelling.IsDay(e.value.text) {
-				continue
-			}
-			first, _ := dayRange(e.value.text)
-			if at, err := ReadInstantIn(first, s.Charter.Zone); err == nil && at < s.Start {
-				s.Start = s.Charter.Zone.Midnight(at)
-			}
-		}
-	}
 }
 
 // auto is the value of the key "horizon" for a run that lasts as long as its script and its votes need.
