@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/surprise"
 )
 
@@ -33,6 +34,11 @@ func OldDefault(ctx context.Context, run *Run, file []byte) *Warning {
 		}
 	}
 	return nil
+}
+
+// UsesOldDefaults reports whether [OldDefault] can have a warning about a file, so that a run of it is worth playing.
+func UsesOldDefaults(s *scenarios.Scenario, file []byte) bool {
+	return surprise.CanHaveTwin(s, scenarios.Locate(s.File, file))
 }
 
 // changeOf says how a plan differs from what the present defaults make of it, or returns "".

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"context"
 	"fmt"
 	"slices"
 
@@ -17,23 +18,46 @@ var pendingEvents = map[surprise.Event]string{
 	surprise.Owed:     "obligation %s is due",
 	surprise.Deadline: "the deadline for obligation %s",
 	surprise.Exit:     "the notice period for %s ends",
+	surprise.Close:    "the vote on %s closes",
 }
 
 // ofExpectations warns of expectations that the end of the run, or the choice of a word, has decided.
 func (w warner) ofExpectations(r *sim.Report) (all []Warning) {
 	s := w.scenario
+	overturned := w.overturned(r)
 	for i := range min(len(s.Expect), len(r.Findings)) {
 		found := &r.Findings[i]
 		if found.Unjudged {
 			continue
 		}
+		before := len(all)
 		for _, part := range surprise.Deciding(&s.Expect[i], found.Facts) {
 			if !part.ReadsOldCopy(r) {
 				all = append(all, w.ofExpectation(r, part, found.Held)...)
 			}
 		}
+		if p := overturned[i]; p != nil && len(all) == before {
+			all = append(all, w.ofOverturned(&s.Expect[i], p))
+		}
 	}
 	return slices.Compact(all)
+}
+
+// overturned is [surprise.Overturned]. Every agreement with "lasts" expires, so that is news only to an author
+// who has not chosen when the run ends.
+func (w warner) overturned(r *sim.Report) map[int]*surprise.Pending {
+	if len(w.scenario.Expect) == 0 {
+		return nil
+	}
+	_, hasHorizon := w.places().At("horizon")
+	return surprise.Overturned(context.Background(), r, !hasHorizon || w.scenario.RunsOn)
+}
+
+func (w warner) ofOverturned(e *scenarios.Expectation, p *surprise.Pending) Warning {
+	event := fmt.Sprintf(pendingEvents[p.Event], p.Of)
+	told := fmt.Sprintf("this expectation passes only because the run ends (after %s) before %s", w.horizon, event)
+	cure := addAtTop("horizon: "+p.Horizon(w.scenario).String()) + `, or use "at" to say when the expectation must hold`
+	return Warning{w.scenario.LineInFile(e.Pos.Line), text.OneLine(told), cure}
 }
 
 func (w warner) ofExpectation(r *sim.Report, part surprise.Part, held bool) (all []Warning) {

@@ -82,3 +82,32 @@ script:
 		}
 	}
 }
+
+func TestExpectationThatPassesOnlyBecauseTheRunEnds(t *testing.T) {
+	const file = `capitals: [north, south]
+procedure: {rule: unanimous, window: 40d}
+plans: {truce: {terms: {buffer: 20 km}, %s}, pause: {terms: {buffer: 5 km}}}
+script:
+  - {at: 0h, propose: truce, by: north}
+  - {at: 0h, consent: truce, by: south}
+expect: [{%s}]
+`
+	const inForce, step = "plan: truce, is: in-force", "steps: {pullback: {by: north, within: 45d}}"
+	for _, c := range []struct{ plan, expect, rest, event string }{
+		{"collapses_after: 1, " + step, inForce, "", "the deadline for obligation pullback"},
+		{"collapses_after: 1, " + step, inForce, "horizon: 10d", "the deadline for obligation pullback"},
+		{"collapses_after: 1, " + step, inForce + ", at: 20d", "", ""},
+		{"collapses_after: 2, " + step, inForce, "", ""},
+		{"collapses_after: 1, " + step, "plan: truce, is: adopted", "", ""},
+		{step, "step: pullback, is: due", "", "the deadline for obligation pullback"},
+		{"starts: 45d", "plan: truce, is: awaiting", "", "truce can enter into force"},
+		{"lasts: 45d", inForce, "", "truce expires"},
+		{"lasts: 45d", inForce, "horizon: 10d", ""},
+	} {
+		_, got := toldOf(t, fmt.Sprintf(file, c.plan, c.expect)+c.rest)
+		isTold := strings.Contains(got, "passes only") && strings.Contains(got, c.event+`; set "horizon: 46d"`)
+		if c.event == "" && got != "" || c.event != "" && !isTold {
+			t.Errorf("%+v: got the warnings %q", c, got)
+		}
+	}
+}

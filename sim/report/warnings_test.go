@@ -211,3 +211,20 @@ func TestStepsThatDoLessThanTheySay(t *testing.T) {
 		}
 	}
 }
+
+func TestSlowThatReplacesALongerDelay(t *testing.T) {
+	const first, second = "at: 1d, slow: [north, south], by: 200ms", "; at: 3d, slow: [north, south], by: 10ms"
+	for steps, isTold := range map[string]bool{
+		first + second: true,
+		first + "; at: 3d, slow: north, by: 10ms":           true,
+		first + ", for: 2d" + second:                        false,
+		first + "; at: 2d, heal: everything" + second:       false,
+		first + "; at: 3d, slow: [north, isle], by: 10ms":   false,
+		first + "; at: 3d, slow: [north, south], by: 220ms": false,
+	} {
+		_, got := toldOf(t, scriptedFile("rule: unanimous, window: 5d", steps, ""))
+		if strings.Contains(got, "replaces the delay of 200ms") != isTold {
+			t.Errorf("%s: got the warnings %q", steps, got)
+		}
+	}
+}

@@ -55,6 +55,35 @@ func (f *finder) checkHeals() {
 	}
 }
 
+// checkSlows looks for each slow that makes a link faster.
+func (f *finder) checkSlows() {
+	var ledger outages.Ledger
+	for i := range f.report.Timeline {
+		it, earlier := &f.report.Timeline[i], ledger
+		o := account.Follow(&ledger, &f.scenario.Charter, it)
+		step, isScripted := f.steps[it.Pos]
+		if o == nil || o.Kind != scenarios.FaultSlow || !isScripted {
+			continue
+		}
+		for _, link := range o.Links {
+			if old := slowOn(earlier, link, it.At); old != nil && old.By > o.By {
+				f.found = append(f.found, Surprise{Kind: LessSlow, Step: step, Replaced: old})
+				break
+			}
+		}
+	}
+}
+
+// slowOn returns the fault whose delay a link has at an instant, or nil.
+func slowOn(ledger outages.Ledger, link scenarios.Link, at terms.Instant) *outages.Outage {
+	for _, o := range slices.Backward(ledger) {
+		if o.Kind == scenarios.FaultSlow && o.Holds(link, at) {
+			return o
+		}
+	}
+	return nil
+}
+
 // writtenFault returns the fault of the step at a position, or the zero value.
 func (f *finder) writtenFault(pos scenarios.Position) scenarios.Fault {
 	if i, has := f.steps[pos]; has && f.scenario.Script[i].Fault != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/core/outages"
 )
 
 // Kind says what happened.
@@ -34,6 +35,7 @@ const (
 	FaultFailed   // a fault could not be carried out
 	NothingToHeal // no fault has hit the links of a repair
 	StillIsolated // a heal has the value of an isolate, but does not end it
+	LessSlow      // a slow replaces a longer delay that is still on one of its links
 	SameIncident  // a capital repeats its report
 	Preempted     // the capital's policy had voted already
 
@@ -61,6 +63,7 @@ type Surprise struct {
 	Behind   int    // see [sim.Postponed]
 
 	Isolation scenarios.Position // for StillIsolated: the step of that fault
+	Replaced  *outages.Outage    // for LessSlow: the fault with the longer delay
 
 	Plan      string
 	Procedure *terms.Procedure // nil unless there was a vote on the plan
@@ -92,6 +95,7 @@ func Find(s *scenarios.Scenario, r *sim.Report, accounts func() []*account.Plan)
 		f.checkRan(i)
 	}
 	f.checkHeals()
+	f.checkSlows()
 	for _, p := range r.Postponed {
 		if p.Behind > 0 {
 			f.found = append(f.found, Surprise{Kind: Overtaken, Step: p.Step, Behind: p.Behind})

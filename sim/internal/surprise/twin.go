@@ -13,7 +13,7 @@ import (
 func Twin(ctx context.Context, r *sim.Report, file []byte) *sim.Report {
 	s := r.Scenario
 	places := scenarios.Locate(s.File, file)
-	if _, hasLine := places.At("format"); hasLine || len(sim.Programs(s)) > 0 {
+	if !CanHaveTwin(s, places) {
 		return nil
 	}
 	text, err := places.Edited(scenarios.Edit{Path: []string{"format"}, Values: []string{"2"}, Last: true})
@@ -26,16 +26,22 @@ func Twin(ctx context.Context, r *sim.Report, file []byte) *sim.Report {
 	}
 	twin.SetAdded(s.Added)
 	twin.Expect = nil
-	played, _ := playLike(ctx, r, twin) // the run itself stands without this advice
+	played, _ := playLike(ctx, r, twin, replay.Options{Brief: true}) // the run itself stands without this advice
 	return played
 }
 
+// CanHaveTwin reports whether a file does not name its format, and needs no program to be played.
+func CanHaveTwin(s *scenarios.Scenario, places *scenarios.Places) bool {
+	_, hasLine := places.At("format")
+	return !hasLine && len(sim.Programs(s)) == 0
+}
+
 // playLike plays a variant with the seed of a run, and with its faults if that has played them.
-func playLike(ctx context.Context, r *sim.Report, variant *scenarios.Scenario) (*sim.Report, error) {
+func playLike(ctx context.Context, r *sim.Report, variant *scenarios.Scenario, o replay.Options) (*sim.Report, error) {
 	if r.On == string(sim.Direct) {
 		return replay.Faultless(ctx, variant, r)
 	}
-	player, err := replay.New(ctx, r.Scenario, r, replay.Options{Brief: true})
+	player, err := replay.New(ctx, r.Scenario, r, o)
 	if err != nil {
 		return nil, err
 	}

@@ -9,8 +9,10 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/inputs"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/worker"
 )
 
 // mostWarnings is how many warnings of a file follow its report.
@@ -35,11 +37,29 @@ func printSurprises(ctx context.Context, e *console.Env, s *inputs.Source, run *
 		all = append(all, *w)
 	}
 	for _, w := range all {
-		where := fmt.Sprintf("%s:%d", s.File, w.Line)
-		if w.Line == 0 {
-			where = "--with"
-		}
-		e.PrintErr("warning: %s: %s\n    %s", where, w.Text, w.Cure)
+		printWarning(e, s.File, w)
 	}
 	return slices.DeleteFunc(untold, func(w scenarios.Problem) bool { return w.Misread })
+}
+
+func printWarning(e *console.Env, file string, w report.Warning) {
+	where := fmt.Sprintf("%s:%d", file, w.Line)
+	if w.Line == 0 {
+		where = "--with"
+	}
+	e.PrintErr("warning: %s: %s\n    %s", where, w.Text, w.Cure)
+}
+
+// printOldDefault gives the warning of parley run about "format: 2", for a command that prints no run.
+func printOldDefault(ctx context.Context, e *console.Env, s *inputs.Source, seed int64, on sim.Backend) {
+	if !report.UsesOldDefaults(s.Scenario, s.Text) {
+		return
+	}
+	played := e.Pool.Play(ctx, &worker.Job{Scenario: s.Scenario, Seed: &seed, On: on})
+	if played.Err != nil { // the command's own runs report that
+		return
+	}
+	if w := report.OldDefault(ctx, &report.Run{Scenario: s.Scenario, Report: played.Report}, s.Text); w != nil {
+		printWarning(e, s.File, *w)
+	}
 }

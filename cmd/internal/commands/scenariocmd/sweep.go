@@ -90,12 +90,13 @@ func runSweep(e *console.Env, c *cli.Context) error {
 		return console.Usagef("sweep: --shard: with %d runs, shard %s would be empty; "+
 			"use fewer shards or increase --runs", w.Runs, shard)
 	}
-	player := w.OnStateMachine
+	player, on := w.OnStateMachine, sim.Direct
 	if w.Direct {
 		debug.SetGCPercent(800) // the runs need little memory, so less frequent garbage collection is faster
 	} else {
-		player = onRaft(e, w)
+		player, on = onRaft(e, w), sim.Virtual
 	}
+	printOldDefault(c.Context, e, s, s.Seed, on)
 	return summarize(e, c, w, shard, func(played int, emit func(*sweep.Result) error) error {
 		return w.PlayRest(c.Context, shard, played, c.Int("workers"), player, emit)
 	})
