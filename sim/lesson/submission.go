@@ -171,7 +171,7 @@ func (s *submission) aboutPlan(r *run, plan string) []any {
 	p := r.plan(plan)
 	because, words := "", report.WordsFor(r.Report)
 	for _, line := range words.Ending(p).Lines { // in the words of the report
-		if line.Kind != report.AboutTally && line.Kind != report.AboutText {
+		if line.Kind != report.AboutTally && line.Kind != report.AboutText && line.Kind != report.AboutWait {
 			because += " " + line.Text
 		}
 	}

@@ -221,7 +221,7 @@ func fields(v any, except ...string) map[string]any {
 // planObject returns a plan as a value for encoding/json.
 func planObject(w Words, p *terms.PlanView) jsonPlan {
 	told := w.book.Plan(p)
-	state, rest, _ := w.stateOf(told)
+	state, rest, _ := w.recordedState(told)
 	o := jsonPlan{
 		ID: p.ID, Version: p.Version, Outcome: p.Outcome, Stage: p.Stage, DecidedAt: instant(p.DecidedAt), Tally: tally(&p.Tally),
 		Because: w.reasons(p.Because, told.Present()), Title: p.Title, Proposer: p.Proposer, Verdict: p.Verdict, Terms: sim.FileText(p.Terms),

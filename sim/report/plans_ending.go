@@ -80,9 +80,6 @@ func endings(run *Run, known *account.Run) []PlanEnding {
 				" failed. This is a technical failure, not a political decision."
 			p.Lines = slices.Insert(p.Lines, 0, Line{Text: line, Machine: true, Kind: aboutProgram})
 		}
-		if x := FailedRequirement(&v, run.Report.Plans); x != nil {
-			p.Lines = slices.Insert(p.Lines, 0, Line{Text: w.cannotBegin(x), Look: text.Bad})
-		}
 		all = append(all, p)
 	}
 	return all
@@ -98,8 +95,8 @@ func (run *Run) failedPrograms(v *terms.PlanView) (ids []string) {
 	return ids
 }
 
-func (w Words) cannotBegin(required *terms.PlanView) string {
-	return "This plan cannot enter into force because " + w.Plan(required.ID) + " " + planIs(string(required.Outcome), false) + "."
+func (w Words) cannotBegin(x *account.Obstacle) string {
+	return "This plan cannot enter into force because " + w.Plan(x.Plan) + " " + planIs(x.Is, false) + "."
 }
 
 // FailedRequirement returns a failed plan that must be adopted before the adopted plan v can enter
@@ -151,8 +148,22 @@ func (w Words) State(v *terms.PlanView) (state, rest string, look text.Look) {
 	return strings.ToUpper(string(a.Status)), " on " + w.since(a.Until), text.Unsure
 }
 
-// stateOf is like [Words.State], but does not call a vote open after its deadline.
+// OwnState is like [Words.State], for a plan of the record that the Words have taken. It does not say that an
+// agreement waits for what cannot come. Like [Words.Book], it is for Parley's own packages.
+func (w Words) OwnState(v *terms.PlanView) (state, rest string, look text.Look) {
+	return w.stateOf(&account.Plan{View: v, Obstacle: w.book.Obstacle(v)})
+}
+
+// stateOf is like recordedState, but does not say that an agreement waits for what cannot come.
 func (w Words) stateOf(p *account.Plan) (state, rest string, look text.Look) {
+	if p.Obstacle == nil {
+		return w.recordedState(p)
+	}
+	return "CANNOT START", " unless " + w.Condition(terms.Condition{All: p.View.Agreement.WaitsFor}), text.Bad
+}
+
+// recordedState is like [Words.State], but does not call a vote open after its deadline. Scripts read its words.
+func (w Words) recordedState(p *account.Plan) (state, rest string, look text.Look) {
 	v := p.View
 	if !p.Overdue {
 		return w.State(v)
@@ -222,7 +233,8 @@ func (w Words) ending(told *account.Plan, failed []string, shown []terms.PlanVie
 		p.Lines, p.Steps = slices.Concat(w.aboutAgreement(told), w.textLines(v, shown)), w.stepTable(v.Agreement)
 	default:
 		counted := slices.DeleteFunc(slices.Clone(told.Present().Answers), func(a account.Answer) bool { return !a.IsMove() && slices.Contains(failed, a.Capital) })
-		p.Lines = slices.Concat(p.Lines, w.whyNotAdopted(told, failed), w.silenceLines(told), details(AboutTally, w.Tally(counted)), w.textLines(v, shown))
+		p.Lines = slices.Concat(p.Lines, w.whyNotAdopted(told, failed), w.silenceLines(told), w.waitLines(told, failed),
+			details(AboutTally, w.Tally(counted)), w.textLines(v, shown))
 	}
 	switch fault := (Line{Text: w.technical(told), Machine: true, Kind: AboutFault}); {
 	case fault.Text == "":

@@ -1,6 +1,7 @@
 package report_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -10,16 +11,44 @@ import (
 	"github.com/parley-sim/parley/sim/report"
 )
 
-func TestPlanThatRequiresLapsedPlan(t *testing.T) {
-	r := playDirect(t, "agreements")
-	for i := range r.Report.Plans {
-		if p := &r.Report.Plans[i]; p.ID == "courts" {
-			p.Outcome = terms.Lapsed
+func TestAgreementThatCannotStartDoesNotWait(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south]
+procedure: {rule: unanimous, window: 2d}
+plans:
+  lost: {terms: {a: 1}, steps: {retreat: {by: north}}}
+  brief: {terms: {b: 1}, lasts: 1d}
+  later: {terms: {c: 1}}
+  stuck: {terms: {d: 1}, requires: {plan: lost, is: adopted}}
+  last: {terms: {e: 1}, requires: %s}
+script:
+  - {at: 0h, propose: lost, by: north}
+  - {at: 0h, propose: brief, by: [north, south]}
+  - {at: 0h, propose: stuck, by: [north, south]}
+  - {at: 5d, propose: last, by: [north, south]}
+`
+	const lost, later = "{plan: lost, is: adopted}", "{plan: later, is: adopted}"
+	for requires, because := range map[string]string{ // "": it can still start
+		lost:                                    "lost has lapsed",
+		"{plan: brief, is: in-force}":           "brief has expired",
+		"{plan: stuck, is: in-force}":           "lost has lapsed",
+		"{step: retreat, is: done}":             "lost has lapsed",
+		"{plan: brief, is: adopted, not: true}": "brief is adopted",
+		"{all: [" + later + ", " + lost + "]}":  "lost has lapsed",
+		"{any: [" + later + ", " + lost + "]}":  "",
+		later:                                   "",
+	} {
+		_, got := reportOf(t, fmt.Sprintf(file, requires))
+		_, got, _ = strings.Cut(got, "Result last")
+		wanted := []string{"ADOPTED, but CANNOT START", "cannot enter into force because " + because, "last waits"}
+		if because == "" {
+			wanted = []string{"ADOPTED, and WAITS", "last waits"}
 		}
-	}
-	want := "This plan cannot enter into force because “The courts” has lapsed."
-	if got := story(t, r, report.Options{}); !strings.Contains(got, want) {
-		t.Errorf("got the report\n%s\nwant this line in it: %s", got, want)
+		for _, want := range wanted {
+			if !strings.Contains(got, want) {
+				t.Errorf("%s: got %s\nwant %s", requires, got, want)
+			}
+		}
 	}
 }
 

@@ -33,6 +33,7 @@ func (w Words) WriteVotes(out io.Writer, v *terms.PlanView, notes map[string][]s
 	}
 	section("Terms", w.termLines(v)...)
 	section("Result", w.resultLines(told)...)
+	section("Open", textsOf(w.waitLines(told, nil))...)
 	section("Votes", w.voteCount(told)...)
 	p.Table("", nil, w.voteTable(told, notes))
 	if a := v.Agreement; a != nil && len(a.Steps) > 0 {

@@ -172,7 +172,7 @@ func (t *teller) attempted(m *sim.Played) string {
 		return t.noun(&m.Move, t.Plan) + " is due"
 	}
 	bare := terms.Move{Capital: m.Capital, Verb: m.Verb, Plan: m.Plan, Term: m.Term, Step: m.Step, Incident: m.Incident}
-	return t.said(&bare, min(m.Version, len(t.texts[m.Plan])), false).What
+	return t.said(&bare, min(m.Version, len(t.texts[m.Plan])), false, false).What
 }
 
 // queued words a move that its capital has made, and that its node will submit when it can.

@@ -136,13 +136,15 @@ func (t *teller) passing(e *terms.Event) string {
 }
 
 // withoutWeight says so if a move that the rules took adds nothing to a vote. tally is the count after it, or nil.
-func (t *teller) withoutWeight(m *terms.Move, tally *terms.Tally) []rows.Effect {
+func (t *teller) withoutWeight(m *terms.Move, tally *terms.Tally, events []terms.Event) []rows.Effect {
 	isIdlePledge := func(p terms.PledgeView) bool { return p.Capital == m.Capital && p.Term == m.Term && !p.Counts }
 	switch {
 	case m.Verb == terms.VerbAbstain && t.adopted[m.Plan]:
 		return []rows.Effect{{Text: t.voteIsOver(m.Plan) + "; this counts only in a vote on an extension", Look: text.Unsure}}
 	case m.IsAnswer() && m.Verb != terms.VerbConsent && t.adopted[m.Plan]:
 		return []rows.Effect{{Text: t.voteIsOver(m.Plan) + "; only counts as a vote against an extension", Look: text.Unsure}}
+	case m.IsAnswer() && t.adopted[m.Plan] && !account.Joins(events):
+		return []rows.Effect{{Text: "changes nothing: already adopted"}}
 	case m.If == nil:
 	case tally != nil && !slices.Contains(tally.Consent, m.Capital), slices.ContainsFunc(t.state.Pledges(), isIdlePledge):
 		return []rows.Effect{{Text: "does not count until its condition is met"}}

@@ -130,14 +130,15 @@ func (w Words) stageNeeds(s *terms.Stage, ballot *terms.Ballot, unit string) str
 	silence := only(s.Silence == terms.SilenceConsent, "; silence counts as consent")
 	asked := each(ballot.Voters(), func(v terms.Voter) string { return v.ID })
 	n, vetoes := consentsNeeded(ballot)
+	awaits := only(s.Decides.WaitsForAll() && n < len(asked), "; awaits all votes")
 	switch isOfAll := len(asked) == len(w.charter.Capitals); {
 	case n == 0:
-		return w.ruleNeeds(ballot.Rule(), within) + " (members: " + w.fewNames(asked) + ")" + silence
+		return w.ruleNeeds(ballot.Rule(), within) + " (members: " + w.fewNames(asked) + ")" + awaits + silence
 	case !isOfAll:
 		within = " (" + w.fewNames(asked) + ")" + within
 	}
 	veto := only(vetoes != nil, "; "+text.Join(w.names(vetoes), "or")+" can veto")
-	return fmt.Sprintf("%d of %d", n, len(asked)) + unit + within + veto + silence
+	return fmt.Sprintf("%d of %d", n, len(asked)) + unit + within + veto + awaits + silence
 }
 
 // fewNames names some capitals or, if that is much shorter, the others.

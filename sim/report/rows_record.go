@@ -110,7 +110,7 @@ func (t *teller) moveRow(e *terms.Entry, fate *sim.Fate) rows.Row {
 	t.takeMove(m)
 	_, events := e.SplitEvents()
 	version, tally := len(t.texts[m.Plan]), copies.TallyAfter(t.state, e)
-	row := t.said(m, cmp.Or(versionIn(events, m.Plan), version, m.Version), true)
+	row := t.said(m, cmp.Or(versionIn(events, m.Plan), version, m.Version), true, account.Joins(events))
 	row.At = t.at(m.Time)
 	if makesText(m) {
 		row.What += only(tally != nil && slices.Contains(tally.Consent, m.Capital), ", and consents")
@@ -127,7 +127,8 @@ func (t *teller) moveRow(e *terms.Entry, fate *sim.Fate) rows.Row {
 	}
 	events = slices.DeleteFunc(slices.Clone(events), isOwnCondition)
 	row.Fate = t.fateOfCounted(m, events)
-	row.Effects = slices.Concat(t.endedAnswers(m), t.withoutWeight(m, tally), t.effects(events, m), t.staysOpen(m.Plan, tally))
+	row.Effects = slices.Concat(t.endedAnswers(m), t.withoutWeight(m, tally, events), t.effects(events, m),
+		t.staysOpen(m.Plan, tally))
 	return row
 }
 
@@ -172,7 +173,7 @@ func (t *teller) refusedRow(e *terms.Entry, fate *sim.Fate) rows.Row {
 	case e.Result.Code == terms.RefusedState && IsOnVote(m) && t.book.IsDecided(m.Plan) && !t.extended[m.Plan]:
 		why, isLate = t.voteIsOver(m.Plan), true
 	}
-	row := t.said(m, version, false)
+	row := t.said(m, version, false, false)
 	isOld := e.Result.Code == terms.RefusedVersion && 0 < version && version < t.state.Version(m.Plan)
 	row.At, row.Many = t.at(m.Time), ""
 	row.Fate = cmp.Or(only(isLate, "too late"), only(isOld, fateOldVersion), fateRefused)
@@ -196,7 +197,8 @@ func (t *teller) tabled(e *terms.Entry, before []terms.Setting) []string {
 }
 
 // said words a move without its result. A veto is in capitals only if it counts in a vote.
-func (t *teller) said(m *terms.Move, version int, counts bool) rows.Row {
+// joins says that the move has made its capital a party to an agreement.
+func (t *teller) said(m *terms.Move, version int, counts, joins bool) rows.Row {
 	who, grounds := []string{m.Capital}, t.Grounds(m)
 	p, subject := phraseFor(m, false), t.subject(m, func(plan string) string { return t.draftIn(m, version, counts) })
 	row := rows.Row{Who: t.Name(m.Capital), Short: ShortVerb(m)}
@@ -215,7 +217,7 @@ func (t *teller) said(m *terms.Move, version int, counts bool) rows.Row {
 		p, row.Short = phrase{one: "denies the accusation %s", many: "deny the accusation %s"}, "denies"
 	case m.Verb == terms.VerbVeto && isInVote:
 		p, row.Look = phrase{one: "VETOES %s", many: "VETO %s"}, text.Bad
-	case m.Verb == terms.VerbConsent && counts && !isInVote:
+	case m.Verb == terms.VerbConsent && counts && !isInVote && joins:
 		p, row.Short = phraseFor(m, true), "joins later"
 	}
 	rest := t.particulars(m)

@@ -24,3 +24,13 @@ func TestRecordOfAdoptedPlan(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyANewPartyJoinsLater(t *testing.T) {
+	file := scriptedFile("rule: majority, window: 5d", "at: 1d, consent: truce, by: [north, isle, south]", "")
+	run, table := reportOf(t, file)
+	for _, got := range []string{table, story(t, run, report.Options{})} {
+		if strings.Count(got, " join") != 1 || !strings.Contains(got, "South joins") {
+			t.Errorf("want only South to join later:\n%s", got)
+		}
+	}
+}

@@ -70,7 +70,7 @@ func (p *page) planResult(run *Run, told *account.Plan, shown []terms.PlanView) 
 	state, rest, look := w.stateOf(told)
 	name := w.Plan(v.ID) + only(v.Version > 0, fmt.Sprint(" v", v.Version))
 	name += only(w.usesIDs() && v.Title != "" && !isNameOf(v.ID, v.Title), " "+text.Quoted(v.Title))
-	result := name + verbBefore(v) + state + rest + w.VetoedBy(told)
+	result := name + verbBefore(told) + state + rest + w.VetoedBy(told)
 	if v.Version == 0 {
 		rows.Labelled(p.Page, "Result", look, result)
 		return
@@ -84,6 +84,7 @@ func (p *page) planResult(run *Run, told *account.Plan, shown []terms.PlanView) 
 	}
 	rows.Labelled(p.Page, "Result", look, result)
 	p.label("Why", why...)
+	p.label("Open", textsOf(w.waitLines(told, run.failedPrograms(v)))...)
 	if isInOneRow := v.Version == 1 && len(v.Terms) <= mostTextLines; !isInOneRow {
 		p.label("Terms", rows.Packed(w.textItems(v, shown), " · ", p.Width-rows.LabelWidth)...)
 	}
@@ -103,8 +104,10 @@ func (p *page) planResult(run *Run, told *account.Plan, shown []terms.PlanView) 
 }
 
 // verbBefore returns what stands between a plan and its state.
-func verbBefore(v *terms.PlanView) string {
-	switch {
+func verbBefore(p *account.Plan) string {
+	switch v := p.View; {
+	case p.Obstacle != nil:
+		return " is ADOPTED, but "
 	case v.Version == 0:
 		return " was "
 	case isOver(v.Agreement):
@@ -136,8 +139,8 @@ func (w Words) whyLines(run *Run, told *account.Plan) (lines []string) {
 	if v.Agreement != nil {
 		lines = append(lines, w.whyAdopted(told)...)
 	}
-	if x := FailedRequirement(v, run.Report.Plans); x != nil {
-		lines = append(lines, w.cannotBegin(x))
+	if told.Obstacle != nil {
+		lines = append(lines, w.cannotBegin(told.Obstacle))
 	}
 	if a := v.Agreement; isOver(a) && (a.Facts.Ending == nil || a.Facts.Ending.Cause != terms.EndedAsAgreed) {
 		lines = append(lines, w.endedOr(a.Facts.Ending, a.Because, a.Extensions > 0))

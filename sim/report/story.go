@@ -48,6 +48,7 @@ const (
 	AboutEnd                         // why an agreement has ended
 	AboutFault                       // what faults did to a plan, and whether that decided
 	AboutSilence                     // whose silence counts as consent
+	AboutWait                        // what an open vote waits for, and what ends the wait
 )
 
 // Paragraph writes a step and its lines as running text.
@@ -326,7 +327,8 @@ func (t *Timeline) moveStep(items []sim.Item, last *sim.Item) Step {
 		who[i] = items[i].Move.Capital
 		t.takeMove(&items[i].Move.Move)
 	}
-	s.Text = sentence(t.moveSentence(who, &m.Move, t.adopted[m.Plan], t.Plan) + t.origin(who, last))
+	isLate := t.adopted[m.Plan] && account.ActsOnAgreement(&m.Move, last.Events)
+	s.Text = sentence(t.moveSentence(who, &m.Move, isLate, t.Plan) + t.origin(who, last))
 	if c := t.counts[numbered{m.Capital, m.Number}]; c.Asked > 0 {
 		s.Text += " " + text.Unbroken(fmt.Sprintf("Consents: %d of %d.", c.Yes, c.Asked))
 	}
@@ -378,6 +380,9 @@ func (t *Timeline) countAlike(items []sim.Item) int {
 // and from their step in the script.
 func sameMove(a, b *sim.Item) bool {
 	if a.Kind != sim.ItemMove || b.Kind != sim.ItemMove || a.Move == nil || b.Move == nil || a.Move.Outcome != "recorded" || a.CommittedAt != b.CommittedAt {
+		return false
+	}
+	if account.Joins(a.Events) != account.Joins(b.Events) {
 		return false
 	}
 	x, y := *a.Move, *b.Move

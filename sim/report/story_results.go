@@ -172,7 +172,7 @@ func (p *page) verdict(run *Run, d *diagnosis) {
 
 // inShort writes the outcome of a plan for the last line, and whether a fault decided it.
 func (w Words) inShort(p *account.Plan) string {
-	state, _, _ := w.stateOf(p)
+	state, _, _ := w.recordedState(p)
 	state = strings.ToLower(state)
 	if isOver(p.View.Agreement) {
 		if p.Cause == account.Fault && !p.FaultCameLater() {

@@ -17,7 +17,7 @@ func (w Words) Agreement(v *terms.PlanView) string {
 	if v.Agreement == nil {
 		return ""
 	}
-	state, rest, _ := w.State(v)
+	state, rest, _ := w.OwnState(v)
 	return state[:1] + strings.ToLower(state[1:]) + rest + "."
 }
 
@@ -49,6 +49,9 @@ func (w Words) aboutAgreement(p *account.Plan) []Line {
 	}
 	if a.Extensions > 0 {
 		adopted += "; extended " + text.Count(a.Extensions, "time")
+	}
+	if p.Obstacle != nil {
+		lines = append(lines, Line{Text: w.cannotBegin(p.Obstacle), Look: text.Bad})
 	}
 	add("%s.", adopted)
 	lines = append(lines, w.silenceLines(p)...)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/core/bargain"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -209,7 +210,8 @@ func (w Words) Move(e *terms.Entry, adopted bool) string {
 		return w.refused(m, "", &e.Result)
 	}
 	decides := slices.ContainsFunc(e.Result.Events, func(x terms.Event) bool { return x.Kind == terms.EventDecided && x.Plan == m.Plan && x.Time >= m.Time })
-	return sentence(w.Moves([]string{m.Capital}, m, adopted && !decides))
+	isLate := adopted && !decides && account.ActsOnAgreement(m, e.Result.Events)
+	return sentence(w.Moves([]string{m.Capital}, m, isLate))
 }
 
 // origin writes how a move was made and recorded: " (by its policy) (forwarded by Paris)". If the

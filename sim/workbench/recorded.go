@@ -283,8 +283,9 @@ func (c *Conference) lead(p *account.Plan) (all []report.Line) {
 	if silenceMatters || slices.ContainsFunc(p.Answers, isRefused) {
 		all = w.Refusals(p)
 	}
+	wait := w.WaitDespiteConsents(p)
 	if v.Closes == 0 || p.Stalled || p.Overdue {
-		return all
+		return append(all, wait...)
 	}
 	if len(all) == 0 || w.Book().Awaited(p) != nil {
 		all = append(all, report.Line{Text: "The vote is open until " + w.Closing(v.Closes) + "."})
@@ -292,7 +293,7 @@ func (c *Conference) lead(p *account.Plan) (all []report.Line) {
 	if w.Book().Awaited(p) != nil {
 		all = append(all, report.Line{Text: "Silence will then count as consent."})
 	}
-	return all
+	return append(all, wait...)
 }
 
 // faultClause says in a headline what a fault did, if it has decided the outcome or may have.

@@ -18,7 +18,7 @@ func (w words) termName(id string) string { return w.Terms([]string{id}) }
 
 // statusText writes the state of a plan at the end of a run: "EXPIRED on 1 December 2023, 05:00".
 func (w words) statusText(v *terms.PlanView) string {
-	state, rest, _ := w.State(v)
+	state, rest, _ := w.OwnState(v)
 	if a := v.Agreement; a != nil && (a.Status == terms.Expired || a.Status == terms.Collapsed) {
 		state = "ADOPTED, then " + state
 	}

@@ -184,6 +184,8 @@ type Plan struct {
 
 	VetoedBy []string // whose vetoes have stopped it; its stored outcome can be "rejected"
 
+	Obstacle *Obstacle // set if it is adopted, and cannot enter into force
+
 	Amendment *terms.Event // that made the present text; nil if a proposal did
 
 	Cause      Cause

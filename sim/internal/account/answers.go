@@ -17,6 +17,7 @@ func (b *Book) Plan(v *terms.PlanView) *Plan {
 	p.Stalled = b.isStalled() && canChange(v)
 	p.VetoedBy = veto.By(b.charter, v)
 	p.Overdue = b.isOverdue(v)
+	p.Obstacle = b.Obstacle(v)
 	vote := b.votes[v.ID]
 	switch {
 	case v.Version == 0:

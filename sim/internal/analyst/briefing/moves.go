@@ -161,7 +161,7 @@ func (a *account) is(fact, would string) string {
 // told writes moves in the words of a run. The same move of several parties on one day is one line.
 func (t *Talks) told(moves []standing.Move) (all []dated) {
 	words := func(who []string, m standing.Move) string {
-		return t.moveWords(who, m.Move, m.Adopted) + t.notCounted(m)
+		return t.moveWords(who, m.Move, m.ActsOnAgreement()) + t.notCounted(m)
 	}
 	for len(moves) > 0 {
 		first := moves[0]

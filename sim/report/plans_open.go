@@ -1,0 +1,131 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// This file says what an open vote waits for, and what ends the wait.
+
+// openVote is the present stage of an open plan.
+type openVote struct {
+	*terms.PlanView
+	callers []string // who may close it; none: every voter
+	ballot  *terms.Ballot
+
+	awaited []string // the voters at the talks whose vote does not count yet
+	away    []string // the other voters without a vote
+
+	waitsForAll bool
+	hasEnough   bool // it would pass if it closed now
+	isBlocked   bool // it would not pass even if all others consented
+}
+
+// openVoteOf returns nil unless a plan is open, and the nodes can record votes on it.
+func (w Words) openVoteOf(p *account.Plan) *openVote {
+	v, procedure := p.View, w.charter.Procedure(p.View.Procedure)
+	if v.Version == 0 || v.Outcome != terms.Open || p.Stalled || p.Overdue {
+		return nil
+	}
+	ballot := w.ballot(procedure, v.Stage, v.Terms)
+	if ballot == nil {
+		return nil
+	}
+	waitsForAll := func(s terms.Stage) bool { return s.Name == v.Stage && s.Decides.WaitsForAll() }
+	isAway := func(a account.Answer) bool { return a.Away != "" && slices.Contains(v.Tally.Absent, a.Capital) }
+	away := account.Who(p.Present().Answers, isAway)
+	return &openVote{
+		PlanView: v, callers: procedure.Callers, ballot: ballot,
+		awaited: without(v.Tally.Absent, away), away: away,
+		waitsForAll: slices.ContainsFunc(procedure.Stages, waitsForAll),
+		hasEnough:   wins(ballot, &v.Tally),
+		isBlocked:   v.Verdict == terms.Lost.String(),
+	}
+}
+
+// WaitDespiteConsents says why a vote that has enough consents is still open. For other plans it returns nothing.
+// Like [Words.Book], it is for Parley's own packages.
+func (w Words) WaitDespiteConsents(p *account.Plan) []Line {
+	if o := w.openVoteOf(p); o == nil || !o.hasEnough {
+		return nil
+	}
+	return w.waitLines(p, nil)
+}
+
+// waitLines says what an open vote waits for, and what ends the wait. It returns nothing if programs have failed,
+// because the run has ended for that reason.
+func (w Words) waitLines(p *account.Plan, failed []string) []Line {
+	o := w.openVoteOf(p)
+	if o == nil || len(failed) > 0 || w.omitted != nil {
+		return nil
+	}
+	ends := []string{"when the plan gets the votes that it needs"}
+	if o.waitsForAll && o.hasEnough {
+		ends = []string{"when all have voted"}
+	}
+	if o.Closes != 0 {
+		ends = append(ends, "at the deadline")
+	}
+	ends = append(ends, w.byCall(o))
+	how := only(o.Closes == 0, "There is no deadline. ") + "The wait ends " + text.Join(ends, "or") + "."
+	return []Line{{Text: w.waitsFor(o), Kind: AboutWait}, {Text: how, Kind: AboutWait}}
+}
+
+// waitsFor says what a vote lacks.
+func (w Words) waitsFor(o *openVote) string {
+	const blocked = "The plan cannot pass unless it is amended or a vote is changed."
+	who, waiting := w.listAmid(o.awaited), "The vote is waiting for "
+	if w.inRows {
+		who = w.Amid(o.awaited)
+	}
+	if o.hasEnough {
+		waiting = "The plan has enough consents so far, but the vote is waiting for "
+	}
+	switch {
+	case o.isBlocked:
+		return blocked + only(o.waitsForAll && len(o.awaited) > 0, " The vote is also waiting for "+who+".")
+	case len(o.awaited) == 0:
+		return waiting + w.listAmid(o.away) + " to return to the talks."
+	case o.waitsForAll:
+		return waiting + who + "." + o.whyAll() + w.unmetConditions(o)
+	case o.hasEnough, len(o.awaited) == 1, needsEach(o.ballot):
+		return waiting + who + "." + w.unmetConditions(o)
+	}
+	return waiting + "more consents, which " + who + " can give."
+}
+
+// unmetConditions explains the wait for the capitals that have consented on a condition.
+func (w Words) unmetConditions(o *openVote) string {
+	isAwaited := func(c terms.ConditionalView) bool { return slices.Contains(o.awaited, c.Capital) }
+	return only(slices.ContainsFunc(o.Conditional, isAwaited), " A consent does not count until its condition is met.")
+}
+
+// whyAll explains the wait for a capital that cannot veto, in a vote in which others can.
+func (o *openVote) whyAll() string {
+	rule := o.ballot.Rule()
+	holders := vetoHolders(&rule)
+	return only(holders != nil && len(without(o.awaited, holders)) > 0, " It waits even for capitals without a veto.")
+}
+
+// byCall says how a capital closes a vote now, and warns if the plan then fails.
+func (w Words) byCall(o *openVote) string {
+	who, how := "a voter", `the "call" move`
+	if len(o.callers) > 0 {
+		who = text.Join(each(o.callers, w.nameAmid), "or")
+	}
+	if w.ids && w.book.KnowsOnlyRecord() {
+		how = fmt.Sprintf(`"parley call %s"`, Clean(o.ID))
+	}
+	fails := !o.hasEnough && len(o.Conditional) == 0 // closing a vote can fulfil the condition of a consent
+	closes := " closes"
+	if len(o.callers) == 1 && w.are(o.callers) == "are" {
+		closes = " close"
+	}
+	return "when " + who + closes + " the vote with " + how + only(fails, " (as the votes stand, the plan would fail)")
+}
+
+func textsOf(lines []Line) []string { return each(lines, func(l Line) string { return l.Text }) }

@@ -1,0 +1,56 @@
+package report_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/sim/report"
+)
+
+// reportOf plays a file, and returns the run and its report without line breaks.
+func reportOf(t *testing.T, file string) (*report.Run, string) {
+	r := playWritten(t, file, false)
+	run := &report.Run{Scenario: r.Scenario, Report: r}
+	return run, strings.Join(strings.Fields(text(t, run, report.Options{})), " ")
+}
+
+func TestOpenVoteSaysWhatItWaitsFor(t *testing.T) {
+	const north, veto = "at: 1d, consent: truce, by: north", "rule: majority, veto: north"
+	for name, c := range map[string]struct{ procedure, steps, want string }{
+		"a capital without a veto": {veto, north, `awaits all votes.* enough consents so far, but the vote is waiting ` +
+			`for South. It waits even for capitals without a veto. There is no deadline.*all have voted.*"call" move\.`},
+		"a deadline":    {veto + ", window: 40d", north, "waiting for South.*at the deadline"},
+		"named callers": {veto + ", callers: isle", north, "when Isle closes the vote"},
+		"consensus":     {"rule: consensus", north, "enough consents so far, but the vote is waiting for South. There"},
+		"unanimity":     {"rule: unanimous", north, "Open The vote is waiting for South.*the plan would fail"},
+		"a majority": {"rule: majority", "at: 1d, say: Wait, by: north",
+			"waiting for more consents, which North and South can give"},
+		"a veto": {veto, "at: 1d, veto: truce, by: north", "cannot pass unless it is amended.*also waiting for South"},
+		"a departure": {"rule: unanimous", north + "; at: 2d, leave: true, by: south",
+			"waiting for South to return to the talks"},
+		"a condition": {veto, north + "; at: 2d, consent: truce, by: south, if: {plan: pause, is: adopted}",
+			"waiting for South.* does not count until its condition is met"},
+	} {
+		if _, got := reportOf(t, scriptedFile(c.procedure, c.steps, "")); !regexp.MustCompile(c.want).MatchString(got) {
+			t.Errorf("%s: got %s\nwant %s", name, got, c.want)
+		}
+	}
+}
+
+func TestOpenVoteOnAClusterNamesTheCommand(t *testing.T) {
+	run, _ := reportOf(t, scriptedFile("rule: majority, veto: north", "at: 1d, consent: truce, by: north", ""))
+	words := report.WordsForCommands(&run.Scenario.Charter)
+	for i := range run.Report.Record {
+		words.Take(&run.Report.Record[i])
+	}
+	var out strings.Builder
+	if err := words.WriteVotes(&out, &run.Report.Plans[0], nil, report.Options{Width: 300}); err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{"waiting for South", `"parley call truce"`} {
+		if !strings.Contains(out.String(), want) {
+			t.Errorf("got\n%s\nwant %s", &out, want)
+		}
+	}
+}
