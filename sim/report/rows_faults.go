@@ -40,6 +40,7 @@ func (p *page) changedOutcome(d *diagnosis, plan *account.Plan) {
 	this, other := d.known.Compared(plan)
 	t := contraster{p.words, contrast.Of(other, this, plan.View.ID)}
 	clause, named := t.changedBy(plan)
+	clause += t.redirection(plan)
 	lines := []string{"CHANGED THE OUTCOME: " + clause + eachEnough(plan) + unclosed(plan) + "."}
 	if rest := slices.DeleteFunc(plan.Timely(), isOfSteps(named)); len(rest) > 0 {
 		lines = append(lines, "Also responsible: "+t.located(rest)+".")
@@ -135,7 +136,9 @@ func (t contraster) delay(r *contrast.Row, by []*account.Failure) string {
 	}
 	words := "delayed " + t.label(r)
 	isOther := func(f *account.Failure) bool { return !isOfSteps(by)(f) }
-	if c.At > r.Delay.From && !slices.ContainsFunc(r.Delay.By, isOther) {
+	hadBegun := func(f *account.Failure) bool { return f.From <= r.Delay.From }
+	explainAll := !slices.ContainsFunc(r.Delay.By, isOther) && slices.ContainsFunc(by, hadBegun)
+	if c.At > r.Delay.From && explainAll {
 		words += " from " + t.since(r.Delay.From) + " to " + t.since(c.At)
 	} else { // these faults do not account for the whole delay
 		words += ", which arrived on " + t.since(c.At)

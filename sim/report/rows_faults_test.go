@@ -89,3 +89,19 @@ func TestFoldedElectionsAreAllCounted(t *testing.T) {
 		t.Errorf("want a short report of %d elections, after which %s:\n%s", elections, last, got)
 	}
 }
+
+func TestAFaultIsNotBlamedForADelayBeforeItBegan(t *testing.T) {
+	got := text(t, playOnMachines(t, `format: 2
+capitals: [north, south, isle]
+procedure: {rule: majority, veto: [south], window: 3d}
+plans: {truce: {}}
+script:
+  - {at: day 1, propose: truce, by: north}
+  - {at: day 2, consent: truce, by: isle}
+  - {at: day 2, veto: truce, by: south, settle: false}
+  - {at: day 4, crash: south, for: 1min}
+`), report.Options{Width: 300})
+	if !strings.Contains(got, "delayed South's veto, which arrived on day 4 00:01") {
+		t.Errorf("the crash is blamed for the two days before it:\n%s", got)
+	}
+}

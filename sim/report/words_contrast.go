@@ -229,6 +229,8 @@ func (t contraster) otherCourse(v *terms.PlanView, change account.Change) string
 	switch {
 	case change == account.ChangedStart && account.HasHeld(v):
 		return "(in force from " + t.since(a.Since) + ")"
+	case change == account.ChangedStart && a.Since != 0:
+		return "(ended as soon as it entered into force)"
 	case change == account.ChangedStart:
 		return "(never in force)"
 	case change == account.ChangedEnd && a.Facts.Ending != nil:

@@ -26,14 +26,19 @@ func (w Words) firstEffect(subject string, p *account.Plan) string {
 	t := contraster{w, contrast.Of(other, this, p.View.ID)}
 	r := t.delayedRow(p)
 	if r == nil {
-		return subject + " " + t.firstDifference(p)
+		return subject + " " + t.firstDifference(p) + t.redirection(p)
 	}
 	isIndirect := func(f *account.Failure) bool { return !isOfSteps(r.Delay.By)(f) }
 	if slices.ContainsFunc(p.Timely(), isIndirect) {
 		direct := slices.DeleteFunc(slices.Clone(p.Culprits), isIndirect)
 		subject += fmt.Sprintf(" contributed, and %d of them", countSteps(direct))
 	}
-	return subject + " " + t.changeOfMoves(r)
+	return subject + " " + t.changeOfMoves(r) + t.redirection(p)
+}
+
+// redirection continues the first difference if another fault hits another leader. That alone can change the outcome.
+func (t contraster) redirection(p *account.Plan) string {
+	return only(len(p.Deciding) == 0 && t.c.HitsOtherLeader, ", and changed which node a fault of the leader hits")
 }
 
 // firstDifference says, after the name of the faults, which move they changed first, or else which event.

@@ -21,3 +21,23 @@ func TestTheLastLineNamesTheFirstDifference(t *testing.T) {
 		}
 	}
 }
+
+func TestACauseSaysThatAnotherLeaderIsHit(t *testing.T) {
+	got := text(t, playOnMachines(t, `format: 2
+capitals: [north, south, isle]
+procedure: {rule: unanimous, window: 3d}
+plans:
+  truce: {lasts: 5d}
+  peace: {requires: {plan: truce, is: in-force}, starts: 3d}
+script:
+  - {at: day 1, crash: north, for: 1d1m}
+  - {at: day 1, propose: truce, by: north}
+  - {at: day 2, consent: truce, by: [south, isle]}
+  - {when: {plan: truce, is: adopted}, after: 1d, propose: peace, by: isle}
+  - {at: day 3 12:00, crash: leader, for: 2d}
+  - {at: day 4, consent: peace, by: [north, south]}
+`), report.Options{Width: 300})
+	if strings.Count(got, "changed which node a fault of the leader hits") != 2 {
+		t.Errorf("the cause, or the last line, does not say that the leader differs:\n%s", got)
+	}
+}

@@ -16,9 +16,11 @@
 package contrast
 
 import (
+	"reflect"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
 )
@@ -40,6 +42,8 @@ type Contrast struct {
 	// FirstEvent is the first event of the plan that one run lacks, or has at another time. It is nil in a run
 	// that lacks it, and in both if there is none.
 	FirstEvent [2]*terms.Event
+
+	HitsOtherLeader bool // both runs play a fault of "leader", and it hits another node in each
 }
 
 // Kind says what a row compares.
@@ -145,6 +149,7 @@ func Of(base, changed *sim.Report, plan string) *Contrast {
 	x := compare(base, changed, plan)
 	c := &Contrast{Plan: plan, Outcomes: [2]*account.Plan{x.runs[Base].outcome, x.runs[Changed].outcome}}
 	c.FirstEvent = firstOtherEvent(eventsOf(base, plan), eventsOf(changed, plan))
+	c.HitsOtherLeader = hitOtherLeaders(base, changed)
 	chosen := x.choose()
 	for _, p := range chosen {
 		c.Rows = foldInto(c.Rows, x.rowOf(p))
@@ -216,4 +221,22 @@ func otherTerms(base, changed []terms.Setting) (all []Term) {
 		}
 	}
 	return all[:min(len(all), mostTerms)]
+}
+
+// hitOtherLeaders reports whether the same step of the script is a fault of different nodes or links in two runs.
+func hitOtherLeaders(base, changed *sim.Report) bool {
+	begins := func(it sim.Item) bool {
+		isPlayed := it.Kind == sim.ItemFault && it.Failed == "" && it.Ends == nil
+		return isPlayed && it.Pos.Line != 0 && it.Fault.Kind != scenarios.FaultRestart
+	}
+	for _, was := range base.Timeline {
+		differs := func(it sim.Item) bool {
+			isSameStep := begins(it) && it.Pos == was.Pos && it.Text == was.Text
+			return isSameStep && !reflect.DeepEqual(it.Fault, was.Fault)
+		}
+		if begins(was) && slices.ContainsFunc(changed.Timeline, differs) {
+			return true
+		}
+	}
+	return false
 }
