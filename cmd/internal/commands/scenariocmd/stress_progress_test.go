@@ -15,7 +15,7 @@ func TestStressIsNotSilentInAPipe(t *testing.T) {
 		e := &console.Env{Stderr: &told}
 		announceStress(e, time.Minute)
 		announceStress(e, 170*time.Second)
-		set, finish := stressProgress(e)
+		set, _, finish := stressProgress(e)
 		for quarters := range 2 {
 			set(quarters+1, 4)
 			time.Sleep(31 * time.Second) // of virtual time
