@@ -41,3 +41,12 @@ script:
 		t.Errorf("the cause, or the last line, does not say that the leader differs:\n%s", got)
 	}
 }
+
+func TestTheLastDayOfAnAgreementWithoutTheFault(t *testing.T) {
+	dated := "horizon: 20d\n" + strings.Replace(proposedTruce, "20 km}", "20 km}, starts: day 3, lasts: day 4", 1) +
+		"  - {at: day 1 12:00, crash: south, for: 4d}\n  - {at: day 2, consent: truce, by: [north, south]}\n"
+	got := text(t, playOnMachines(t, dated), report.Options{Width: 300})
+	if !strings.Contains(got, "would have been in force from day 3 until day 4.") {
+		t.Errorf("the agreement's last day is not day 4:\n%s", got)
+	}
+}

@@ -73,7 +73,7 @@ func (w Words) wouldHave(p *account.Plan) string {
 	case p.Change == account.ChangedStart && (x.Agreement.Since == 0 || x.Agreement.Since == x.Agreement.Until):
 		return "the agreement would never have been in force"
 	case p.Change == account.ChangedStart:
-		return "the agreement would have been in force from " + w.since(x.Agreement.Since) + " until " + w.since(x.Agreement.Until)
+		return "the agreement would have been in force from " + w.since(x.Agreement.Since) + " until " + w.until(x.Agreement.Until)
 	case p.Change == account.ChangedExtensions:
 		rest += ", after " + text.Count(x.Agreement.Extensions, "extension")
 	case p.Change == account.ChangedEnd:
