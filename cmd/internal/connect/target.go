@@ -51,8 +51,12 @@ func GivenTarget(c *cli.Context) Target {
 // TargetOf returns the target of a command. A flag, such as --as, overrides its environment
 // variable, such as PARLEY_AS. Both override the saved context. If the user gives another data
 // folder than the context, or both an interface and a folder with keys, the context is ignored.
+// So it is for a command from the control page.
 func TargetOf(c *cli.Context) (Target, error) {
 	who := GivenTarget(c)
+	if console.IsFromPage() {
+		return who, nil
+	}
 	all, err := LoadContexts()
 	if err != nil {
 		return who, err

@@ -3,6 +3,7 @@ package console
 import (
 	"context"
 	"io"
+	"os"
 	"os/exec"
 
 	"github.com/parley-sim/parley/sim/bubble"
@@ -31,6 +32,12 @@ func (e *Env) NodeArguments() []string {
 // WorkerCommand is a hidden command. With this command, Parley starts itself as a worker process,
 // which plays scenarios: see [worker.Serve].
 const WorkerCommand = "worker"
+
+// FromPage is the environment variable that is set for a command from the control page. Such a command
+// ignores saved contexts, and leaves it to the page to wrap most lines.
+const FromPage = "PARLEY_FROM_PAGE"
+
+func IsFromPage() bool { return os.Getenv(FromPage) != "" }
 
 // Command returns a process, not started yet, that runs this program with these arguments.
 func (e *Env) Command(args ...string) *exec.Cmd {

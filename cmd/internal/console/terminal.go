@@ -30,6 +30,9 @@ func Terminal(stream any) (fd int, ok bool) {
 // https://no-color.org.
 func (e *Env) Style(c *cli.Context) text.Options {
 	o := text.Options{Width: cmp.Or(c.Int("width"), text.DefaultWidth), Colour: c.String("color") == "always"}
+	if IsFromPage() {
+		o.Width = 2 * MaxWidth
+	}
 	fd, ok := Terminal(e.Stdout)
 	if o.Piped = !ok; o.Piped {
 		return o

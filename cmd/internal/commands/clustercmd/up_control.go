@@ -1,0 +1,37 @@
+package clustercmd
+
+import (
+	"context"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/launch"
+	"github.com/parley-sim/parley/sim/live"
+)
+
+// wantsControl reports whether to print a control link. By default, only a terminal gets one, because others
+// can often read a log file.
+func wantsControl(e *console.Env, c *cli.Context) (bool, error) {
+	if c.Bool("control") && c.Bool("detach") {
+		return false, console.Usagef("up: --control cannot be used with --detach, which serves no page.\n" +
+			`Start the cluster without --control, and then run "parley view --control"`)
+	}
+	if c.Bool("control") && c.Bool("no-page") {
+		return false, console.Usagef("up: --control and --no-page cannot be used together; remove one of them")
+	}
+	if c.IsSet("control") {
+		return c.Bool("control"), nil
+	}
+	_, isTerminal := console.Terminal(e.Stdout)
+	return isTerminal, nil
+}
+
+// serveControl returns nil if the cluster cannot have controls. It says why only if the user has asked for them.
+func serveControl(ctx context.Context, e *console.Env, c *cli.Context, p *live.Server, folder string) *launch.Control {
+	control, err := launch.ServeControl(ctx, e, p, 0, folder, "parley up --control")
+	if err != nil && c.Bool("control") {
+		e.PrintErr("parley: warning: there is no control link: %v", err)
+	}
+	return control
+}

@@ -1,0 +1,102 @@
+package launch
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/child"
+)
+
+// What a page can run. No flag here names a file, an address or another cluster.
+var (
+	pageRepairs  = []string{"restart", "heal"}
+	pageCommands = append([]string{"propose", "amend", "consent", "object", "veto", "crash", "isolate", "skip"},
+		pageRepairs...)
+	pageFlags = []string{"set", "drop", "citing", "version", "as"}
+)
+
+// pageCommand is a command line whose parts are told apart, so that no text can become a flag.
+type pageCommand struct {
+	Verb    string      `json:"verb"`
+	Subject string      `json:"subject"`
+	Flags   [][2]string `json:"flags"` // names and values
+}
+
+// arguments returns the arguments that the child process gets, and that the page shows.
+func (q *pageCommand) arguments(folder string) ([]string, error) {
+	if !slices.Contains(pageCommands, q.Verb) {
+		return nil, fmt.Errorf("the page cannot run %q; use a terminal", q.Verb)
+	}
+	var flags []string
+	for _, f := range q.Flags {
+		if !slices.Contains(pageFlags, f[0]) {
+			return nil, fmt.Errorf("the page cannot use the flag %q; use a terminal", f[0])
+		}
+		flags = append(flags, flagWith(f[0], f[1])...)
+	}
+	if strings.ContainsFunc(q.Subject+strings.Join(flags, ""), cannotBePasted) {
+		return nil, errors.New("the text contains a control character, such as a tab; remove it and try again")
+	}
+	flags = append(flags, flagWith("data", folder)...)
+	switch {
+	case q.Subject == "":
+		return slices.Concat([]string{q.Verb}, flags), nil
+	case looksLikeFlag(q.Subject):
+		return slices.Concat([]string{q.Verb}, flags, []string{"--", q.Subject}), nil
+	}
+	return slices.Concat([]string{q.Verb, q.Subject}, flags), nil
+}
+
+func flagWith(name, value string) []string {
+	if looksLikeFlag(value) {
+		return []string{"--" + name + "=" + value}
+	}
+	return []string{"--" + name, value}
+}
+
+// looksLikeFlag also counts long dashes, because the command line accepts them in place of "--".
+func looksLikeFlag(text string) bool { return strings.IndexAny(text, "-–—") == 0 }
+
+// cannotBePasted reports whether a terminal would act on a character, even between quotes.
+func cannotBePasted(r rune) bool { return unicode.IsControl(r) && r != '\n' }
+
+// shellLine writes a command so that it can be pasted into a shell.
+func shellLine(args []string) string {
+	return "parley " + strings.Join(console.NamesOf(args, child.Quote), " ")
+}
+
+// commandResult is what the page shows of a command that has ended.
+type commandResult struct {
+	Status int    `json:"status"`
+	Output string `json:"output"`
+}
+
+// runOwn runs this program, so that the checks, the output and the notes are those of the terminal.
+func runOwn(ctx context.Context, e *console.Env, args []string) (commandResult, error) {
+	cmd := e.Command(args...)
+	cmd.Env = append(slices.DeleteFunc(cmd.Env, choosesTarget), console.FromPage+"=1")
+	var output strings.Builder
+	cmd.Stdout, cmd.Stderr = &output, &output
+	if err := cmd.Start(); err != nil {
+		return commandResult{}, err
+	}
+	interrupt := func() { _ = cmd.Process.Signal(os.Interrupt) } // if this fails, the command ends after --wait
+	defer context.AfterFunc(ctx, interrupt)()
+	err := cmd.Wait()
+	if cmd.ProcessState == nil || !cmd.ProcessState.Exited() {
+		return commandResult{}, err
+	}
+	return commandResult{cmd.ProcessState.ExitCode(), output.String()}, nil
+}
+
+// choosesTarget reports whether an environment variable would make a command act as another capital, or elsewhere.
+func choosesTarget(variable string) bool {
+	name, _, _ := strings.Cut(strings.ToUpper(variable), "=") // Windows ignores the case
+	return slices.Contains([]string{"PARLEY_AS", "PARLEY_API", "PARLEY_IDENTITY", "PARLEY_CONTEXT"}, name)
+}

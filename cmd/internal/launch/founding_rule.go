@@ -1,0 +1,55 @@
+package launch
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+// CheckResume returns an error unless a result of [SourceOfNames] describes an existing cluster. Of the flags
+// --rule, --veto and --window, only those that are set must agree with it.
+func CheckResume(conference *host.Conference, names *inputs.Source, isSet func(flag string) bool) error {
+	procedures := conference.Charter.Procedures
+	if len(procedures) != 1 || len(procedures[0].Stages) != 1 {
+		return conference.CheckCharter(&names.Charter) // names cannot have created it
+	}
+	stored, stage := procedures[0].Stages[0], &names.Charter.Procedures[0].Stages[0]
+	given := *stage
+	stage.Rule, stage.Window, stage.Decides = stored.Rule, stored.Window, stored.Decides
+	_, err := UnderCharter(conference, names)
+	*stage = given
+	if err != nil {
+		return err
+	}
+	givenRule, givenVeto := SplitVeto(given.Rule)
+	storedRule, storedVeto := SplitVeto(stored.Rule)
+	differs := map[string]bool{
+		"rule":   !reflect.DeepEqual(givenRule, storedRule),
+		"veto":   !slices.Equal(givenVeto, storedVeto),
+		"window": given.Window != stored.Window,
+	}
+	wrong := console.Those([]string{"rule", "veto", "window"}, func(flag string) bool { return isSet(flag) && differs[flag] })
+	if len(wrong) == 0 {
+		return nil
+	}
+	flags := console.And(console.NamesOf(wrong, func(flag string) string { return "--" + flag }))
+	needs := report.WordsForCommands(conference.Charter).Needs(procedures[0].Name, nil)
+	return console.Usagef("up: cannot change %s for the existing cluster in %s. Nothing was changed.\n"+
+		"There, a plan needs %s.\nTo resume that cluster, leave out %[1]s. To start over, add --fresh",
+		flags, child.Quote(conference.Folder), strings.Join(needs, "; "))
+}
+
+// SplitVeto returns a rule without the clause that the key "veto" has added, and that clause's capitals, sorted.
+func SplitVeto(r terms.Rule) (terms.Rule, []string) {
+	if r.Kind != terms.RuleAll || len(r.Rules) != 2 || r.Rules[1].Kind != terms.RuleNoObjectionFrom {
+		return r, nil
+	}
+	return r.Rules[0], slices.Sorted(slices.Values(r.Rules[1].Capitals))
+}
