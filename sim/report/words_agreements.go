@@ -147,7 +147,9 @@ func (w Words) firstDay(v *terms.PlanView) string {
 	if d := w.plans[v.ID]; d != nil && slices.ContainsFunc(d.Lifetimes(), func(l terms.Lifetime) bool { return l.For.After != 0 || l.Term != "" }) {
 		return day + ", had already passed. The duration is counted from " + w.since(a.Since) + " instead, which moves the end date."
 	}
-	return day + ", had already passed."
+	// Under "Why", a bare remark about the date would read as the reason for the agreement's end.
+	return "The agreement entered into force on " + w.since(a.Since) + ", after its agreed start date, " +
+		w.since(a.Facts.FirstDay) + "."
 }
 
 // Violation writes a violation that counts as a sentence. If nobody verifies reports, it calls a
