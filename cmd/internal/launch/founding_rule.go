@@ -28,8 +28,8 @@ func CheckResume(conference *host.Conference, names *inputs.Source, isSet func(f
 	if err != nil {
 		return err
 	}
-	givenRule, givenVeto := SplitVeto(given.Rule)
-	storedRule, storedVeto := SplitVeto(stored.Rule)
+	givenRule, givenVeto := splitVeto(given.Rule)
+	storedRule, storedVeto := splitVeto(stored.Rule)
 	differs := map[string]bool{
 		"rule":   !reflect.DeepEqual(givenRule, storedRule),
 		"veto":   !slices.Equal(givenVeto, storedVeto),
@@ -46,8 +46,8 @@ func CheckResume(conference *host.Conference, names *inputs.Source, isSet func(f
 		flags, child.Quote(conference.Folder), strings.Join(needs, "; "))
 }
 
-// SplitVeto returns a rule without the clause that the key "veto" has added, and that clause's capitals, sorted.
-func SplitVeto(r terms.Rule) (terms.Rule, []string) {
+// splitVeto returns a rule without the clause that the key "veto" has added, and that clause's capitals, sorted.
+func splitVeto(r terms.Rule) (terms.Rule, []string) {
 	if r.Kind != terms.RuleAll || len(r.Rules) != 2 || r.Rules[1].Kind != terms.RuleNoObjectionFrom {
 		return r, nil
 	}

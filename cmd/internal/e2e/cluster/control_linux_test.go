@@ -246,6 +246,21 @@ func TestControlLinkEndsWithItsHistory(t *testing.T) {
 	wantRefusal("replaced")
 }
 
+func TestControlsNeedTheDirectoryOfAnAdmittedCapital(t *testing.T) {
+	t.Parallel()
+	w := harness.NewWorkplace(t, "north", "south", "isle")
+	w.Up("talks", w.Scenario)
+	page, m := openControl(w), w.At("talks")
+	m.Want(0, "admit oslo --as north --role guarantor --new-folder "+w.Path("oslo"))
+	m.Want(0, "admit oslo --as south,isle")
+	code, body := askPage(t, http.DefaultClient, "POST", page.control+"command", `{"verb":"heal"}`)
+	if code != http.StatusConflict || !strings.Contains(body, "has none for oslo") {
+		t.Errorf("got %d %s, want a refusal that names oslo", code, body)
+	}
+	w.Check(os.Rename(w.Path("oslo"), w.Path("talks", "oslo")))
+	page.mustClick("propose", "truce", [2]string{"as", "north"})
+}
+
 func TestUpPrintsTheControlLinkOnlyForAPerson(t *testing.T) {
 	t.Parallel()
 	up := func(flags ...string) *exec.Cmd {

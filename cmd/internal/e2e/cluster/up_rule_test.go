@@ -31,7 +31,7 @@ func TestUpWithVotingRule(t *testing.T) {
 		t.Fatal("a refused command has created a cluster")
 	}
 
-	harness.WantText(t, up("--rule majority --veto south --window 3d"), needs, "once all members have voted")
+	harness.WantText(t, up("--rule majority --veto south --window 3d"), needs, "awaits all votes")
 	m := w.At("talks")
 	m.Want(0, "propose truce --set zone=wide --as north")
 	m.Want(0, "consent truce --as isle")
