@@ -41,6 +41,7 @@ export class Logs {
     this.run = run;
     this.exact = run.entries.size > 0 || Boolean(run.live);
     this.back = 0; // how many of the last entries a reader has moved out of view
+    this.index = 0; // on a live page, that of the selected move
     this.chosen = ""; // the key of what a reader has pressed
     this.height = Infinity; // px for the rows
     this.indexes = h("div.indexes");
@@ -63,11 +64,12 @@ export class Logs {
     const all = run.members(t).map((c) => ({ c, log: logs[c], name: run.name(c), role: run.role[c].at(t)[0],
       does: run.roleAt(c, t), term: run.role[c].at(t)[1], ...run.held[c].at(t) }));
     const machines = this.exact ? folded(all, this.height) : all;
-    const state = JSON.stringify([width, this.back, this.chosen, run.moves(t), machines.map((m) => ({ ...m, log: [...m.log] }))]);
+    const state = JSON.stringify([width, this.back, this.index, this.chosen, run.moves(t), machines.map((m) => ({ ...m, log: [...m.log] }))]);
     this.t = t;
     if (state === this.state) return;
     this.state = state;
     const end = machines.reduce((n, m) => Math.max(n, m.snapshot, ...m.log.keys()), 0);
+    this.reveal(end - room + 1);
     this.back = Math.max(Math.min(this.back, end - room), 0);
     const last = end - this.back;
     const first = Math.max(last - room + 1, 1);
@@ -92,6 +94,17 @@ export class Logs {
     if (!this.exact) setText(this.note, "This trace is from an earlier version of Parley: it has no commit indexes and no snapshots.");
     if (run.live) setText(this.note, "Showing only the latest entries reported by each node.");
     if (focused) this.el.querySelector(`[data-key="${focused}"]`)?.focus();
+  }
+
+  /**
+   * reveal turns back to the selected move, since one poll can bring more entries than there are columns.
+   * @param {number} first the index of the first column, unless the logs are turned back
+   */
+  reveal(first) {
+    const wanted = this.index ? `${this.index} ${first}` : undefined;
+    if (wanted === this.revealed) return;
+    this.revealed = wanted;
+    this.back = this.index ? first - this.index : 0;
   }
 
   change(values) {

@@ -13,7 +13,10 @@
  */
 /** @typedef {{plan: string, at: number, stage: string, opened: number, superseded?: boolean}} Deadline */
 /** @typedef {Span & {lane: number}} Band */
-/** @typedef {{plan: string, version: number, articles: string[], provisions?: string[], changed?: string[]}} PlanText */
+/**
+ * @typedef {{plan: string, version: number, articles: string[], provisions?: string[], changed?: string[],
+ *   terms?: [string, string, string][]}} PlanText
+ */
 /** @typedef {{spans: Span[], marks: Mark[], deadlines: Deadline[], texts: PlanText[], bands: Band[], stakes: Stake[]}} Course */
 /** @typedef {{key: string, name: string, pieces?: Span[], flags?: Span[], needed?: number, source?: string}} StakeRow */
 /** @typedef {{plan: string, rows: StakeRow[], others?: string[], more?: number}} Stake */

@@ -1,0 +1,98 @@
+// The connection to a running cluster, and the words in the top bar that say whether the page shows it as it is now.
+
+import { count, h, setText } from "../../../internal/web/dom.js";
+import { DOWN } from "../../../internal/web/model.js";
+import { clock } from "../../../internal/web/time.js";
+
+/** @import {RunView} from "../../../internal/web/run/view.js" */
+/** @typedef {"now" | "past" | "stopped" | "gone"} State gone: the page's server does not respond */
+
+const NAMES = { now: "Live", past: "The past", stopped: "Stopped", gone: "Stopped" };
+
+export class Presence {
+  /**
+   * @param {string} address that of the stream
+   * @param {RunView} view
+   */
+  constructor(address, view) {
+    this.view = view;
+    /** @type {State} */
+    this.state = "now";
+    this.isConnected = true;
+    this.isStale = false; // the server sends nothing more until the page is loaded again
+    this.holdsReload = () => false;
+    this.onchange = () => {};
+    this.name = h("b", { role: "status" });
+    this.detail = h("span");
+    this.back = h("button.btn.back", { type: "button", hidden: true, onclick: () => this.toNow() }, "Back to now");
+    this.el = h("div.presence", {}, h("span.live-state", {}, this.name, " ", this.detail), this.back);
+    this.follow(address);
+    document.addEventListener("keydown", (e) => this.key(e), { capture: true }); // the details pane stops an Escape
+  }
+
+  /** @param {string} address */
+  follow(address) {
+    const source = new EventSource(address);
+    source.addEventListener("open", () => this.setConnected(true));
+    source.addEventListener("error", () => this.setConnected(false));
+    source.addEventListener("more", (e) => this.view.append(JSON.parse(e.data)));
+    source.addEventListener("reload", () => {
+      this.isStale = true;
+      this.show();
+      this.reloadIfDue();
+    });
+    window.addEventListener("pagehide", () => source.close());
+    window.addEventListener("pageshow", (e) => e.persisted && location.reload()); // its stream is closed
+  }
+
+  reloadIfDue() {
+    if (this.isStale && this.isConnected && !this.holdsReload()) location.reload();
+  }
+
+  /** @param {boolean} isConnected */
+  setConnected(isConnected) {
+    const { player } = this.view;
+    this.isConnected = isConnected;
+    player.nameOfEnd = isConnected ? "now" : "last seen";
+    player.go(player.place); // the view then calls show
+  }
+
+  /** @param {KeyboardEvent} e */
+  key(e) {
+    const isInDialog = e.target instanceof Element && e.target.closest("dialog");
+    if (e.key === "Escape" && this.state === "past" && !isInDialog) setTimeout(() => this.toNow());
+  }
+
+  toNow() {
+    const hadFocus = document.activeElement === this.back;
+    this.view.details.close();
+    this.view.seek(0, Infinity);
+    if (hadFocus) this.view.player.slider.focus(); // the button is hidden now
+  }
+
+  /** @returns {State} */
+  currentState() {
+    const { player, run } = this.view;
+    if (!this.isConnected) return "gone";
+    if (player.place < player.last) return "past";
+    const isKnownDown = (/** @type {number} */ c) => run.role[c].times.length > 0 && run.role[c].at(Infinity)[0] === DOWN;
+    return run.members(Infinity).every(isKnownDown) ? "stopped" : "now";
+  }
+
+  detailOfState() {
+    const { player, run } = this.view;
+    if (this.state === "gone") return `or no longer reachable. Nothing after ${clock(run.end, run)} is shown.`;
+    if (this.state !== "past") return "";
+    const later = player.last - player.place - 1;
+    return `${player.places[player.place].hour} · ${later ? count(later, "later event") : "no later events"}`;
+  }
+
+  show() {
+    this.state = this.currentState();
+    document.body.dataset.live = this.state;
+    setText(this.name, NAMES[this.state]);
+    setText(this.detail, this.detailOfState());
+    this.back.hidden = this.state !== "past";
+    this.onchange();
+  }
+}
