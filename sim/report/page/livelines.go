@@ -28,8 +28,20 @@ type liveLines struct {
 func (l *Live) SetNetwork(n Network, at time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.noteOverdue(n, at)
-	before, now := l.lines, l.linesOf(n)
+	lines := l.linesOf(n)
+	canRecord := slices.ContainsFunc(l.capitals, func(c filmCapital) bool { return n.CanRecord(c.ID) })
+	reachesQuorum := make([]bool, len(l.capitals))
+	for c, capital := range l.capitals {
+		reachesQuorum[c] = n.ReachesQuorum(capital.ID)
+	}
+	if !canRecord {
+		l.observe(at, func() { l.noteOverdue(at) })
+	}
+	l.observe(at, func() { l.showLines(lines, reachesQuorum, at) })
+}
+
+func (l *Live) showLines(now liveLines, reachesQuorum []bool, at time.Time) {
+	before := l.lines
 	if reflect.DeepEqual(before, now) {
 		return
 	}
@@ -50,7 +62,7 @@ func (l *Live) SetNetwork(n Network, at time.Time) {
 			continue
 		case is && !was:
 			item.Text = l.politics.words.Whose(capital.ID) + " node is running but cannot reach a quorum."
-		case was && !is && n.ReachesQuorum(capital.ID):
+		case was && !is && reachesQuorum[c]:
 			item.Text = l.politics.words.Whose(capital.ID) + " node can reach a quorum again."
 		default:
 			continue
@@ -60,10 +72,7 @@ func (l *Live) SetNetwork(n Network, at time.Time) {
 }
 
 // noteOverdue tells the votes whose time is over while no quorum can record that. The caller holds mu.
-func (l *Live) noteOverdue(n Network, at time.Time) {
-	if slices.ContainsFunc(l.capitals, func(c filmCapital) bool { return n.CanRecord(c.ID) }) {
-		return
-	}
+func (l *Live) noteOverdue(at time.Time) {
 	t := l.raftTime(at)
 	l.politics.book().Stall(l.charter.Start.Add(terms.Duration(t / time.Second)))
 	if plans := l.politics.changed(); plans != nil {

@@ -41,13 +41,13 @@ func (l *Live) SetLog(log *node.Log, at time.Time) {
 	if l.logs.shown == nil {
 		l.logs = liveLogs{map[int]shownLog{}, map[[2]uint64]bool{}}
 	}
-	t, place, part := l.raftTime(at), float64(c), &happenings{}
+	place, part := float64(c), &happenings{}
 	before, now := l.logs.shown[c], shownLog{map[uint64]uint64{}, log.CommitIndex, log.SnapshotIndex}
 	for i := range log.Entries {
 		e := &log.Entries[i]
 		now.terms[e.Index] = e.RaftTerm
 		if before.terms[e.Index] != e.RaftTerm {
-			part.Logs = append(part.Logs, [5]float64{millis(t), place, float64(e.Index), float64(e.Index), float64(e.RaftTerm)})
+			part.Logs = append(part.Logs, [5]float64{0, place, float64(e.Index), float64(e.Index), float64(e.RaftTerm)})
 		}
 		id := [2]uint64{e.Index, e.RaftTerm}
 		if asDeadline, known := l.logs.described[id]; !known || e.Deadline && !asDeadline {
@@ -57,16 +57,30 @@ func (l *Live) SetLog(log *node.Log, at time.Time) {
 	}
 	for _, index := range slices.Sorted(maps.Keys(before.terms)) {
 		if _, stays := now.terms[index]; !stays {
-			part.Logs = append(part.Logs, [5]float64{millis(t), place, float64(index), float64(index), 0})
+			part.Logs = append(part.Logs, [5]float64{0, place, float64(index), float64(index), 0})
 		}
 	}
 	if now.commit != before.commit || now.snapshot != before.snapshot {
-		part.Held = [][5]float64{{millis(t), place, float64(now.commit), float64(now.snapshot), 0}}
+		part.Held = [][5]float64{{0, place, float64(now.commit), float64(now.snapshot), 0}}
 	}
 	l.logs.shown[c] = now
 	if len(part.Logs)+len(part.Held)+len(part.Entries) > 0 {
-		l.add(t, nil, part)
+		l.observe(at, func() { l.showLogChanges(*part, at) })
 	}
+}
+
+// showLogChanges gives the changes of a log their time, and adds them to the page.
+func (l *Live) showLogChanges(part happenings, at time.Time) {
+	t := l.raftTime(at)
+	dated := func(rows [][5]float64) [][5]float64 {
+		rows = slices.Clone(rows)
+		for i := range rows {
+			rows[i][0] = millis(t)
+		}
+		return rows
+	}
+	part.Logs, part.Held = dated(part.Logs), dated(part.Held)
+	l.add(t, nil, &part)
 }
 
 // liveEntry says what an entry is. It leaves out what the moves did, since they may never be committed.

@@ -16,6 +16,11 @@ type liveMembers struct{ voters, expelled []int }
 func (l *Live) SetMembers(voters, expelled []string, at time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	voters, expelled = slices.Clone(voters), slices.Clone(expelled)
+	l.observe(at, func() { l.showMembers(voters, expelled, at) })
+}
+
+func (l *Live) showMembers(voters, expelled []string, at time.Time) {
 	before, now := l.members, liveMembers{l.placesOf(voters), l.placesOf(expelled)}
 	if slices.Equal(before.voters, now.voters) && slices.Equal(before.expelled, now.expelled) {
 		return

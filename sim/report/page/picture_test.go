@@ -2,11 +2,13 @@ package page
 
 import (
 	"bufio"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp"
 
@@ -19,7 +21,7 @@ const stageMoment = "#stage=p-three.17.i0t1n6i1t2n7"
 const clickPrevious = `[...document.querySelectorAll("button")]
 	.find((b) => b.textContent === "Previous" && b.checkVisibility()).click(), true`
 
-// TestPicture writes the pictures of the README: unaltered screenshots of what two commands open.
+// TestPicture writes the pictures of the README: unaltered screenshots of what three commands open.
 // The command `make picture` runs it.
 func TestPicture(t *testing.T) {
 	if os.Getenv("PARLEY_PICTURE") == "" {
@@ -47,13 +49,49 @@ func TestPicture(t *testing.T) {
 	stage := browser.Open(t, startPage(t, parley, "stage", "--no-open")+stageMoment, 1280, 800, false)
 	stage.Await(`document.querySelector(".stage .box") !== null`)
 	photograph(t, stage, "docs/images/stage.png")
+
+	photograph(t, negotiate(t, parley), "docs/images/control.png")
 }
 
-// startPage runs a command of parley until the end of the test, and returns the address that it prints.
+// negotiate opens the control page of a new cluster, and plays up to an amendment that is not sent yet.
+func negotiate(t *testing.T, parley string) *browser.Tab {
+	p := browser.Open(t, startPage(t, parley, "up", "north", "south", "isle", "--control"), 1280, 800, false)
+	click := func(labels ...string) {
+		for _, label := range labels {
+			button := fmt.Sprintf(`[...document.querySelectorAll(".panel button:enabled")].find((b) => b.textContent === %q)`, label)
+			p.Await(button + ` !== undefined && !document.querySelector(".commands .waiting")`)
+			browser.Eval[bool](p, button+".click(), true")
+		}
+	}
+	fill := func(name, text string) {
+		browser.Eval[bool](p, fmt.Sprintf(`((input) => (input.value = %q, input.dispatchEvent(new Event("change"))))(
+			document.querySelector('.panel input[name=%q]'))`, text, name))
+		browser.Eval[int](p, twoFrames)
+	}
+	p.Await(`document.querySelector(".machine-state").innerText.includes("is the Raft leader")`)
+	click("Isle", "Propose a plan…")
+	fill("Name", "truce")
+	for _, term := range [][2]string{{"buffer", "20 km"}, {"monitors", "drones"}} {
+		fill("New term", term[0])
+		fill("with the value", term[1])
+	}
+	click("Propose as Isle", "South", "Veto…", "monitors", "Veto as South", "North", "Crash", "Isle", "Amend…")
+	fill("term monitors", "observers")
+	p.Await(`document.querySelector(".trouble").innerText === "North's node is down."`)
+	p.Await(`document.querySelector(".machine-state").innerText.includes("is the Raft leader")`)
+	return p
+}
+
+// startPage runs a command of parley until the end of the test, and returns the first address that it prints.
 func startPage(t *testing.T, parley string, args ...string) string {
 	stage := exec.CommandContext(t.Context(), parley, args...)
 	stage.Dir = t.TempDir()
-	stage.Env = append(os.Environ(), "HOME="+stage.Dir, "XDG_CONFIG_HOME="+stage.Dir) // the stage stores solved puzzles
+	stage.Env = os.Environ()
+	for _, name := range []string{"HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME"} { // for solved puzzles, and for clusters
+		stage.Env = append(stage.Env, name+"="+stage.Dir)
+	}
+	stage.Cancel = func() error { return stage.Process.Signal(os.Interrupt) } // so that a cluster stops its nodes
+	stage.WaitDelay = time.Minute
 	out, err := stage.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -61,12 +99,14 @@ func startPage(t *testing.T, parley string, args ...string) string {
 	if err := stage.Start(); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = stage.Wait() }) // the end of the test has killed it
-	address, err := bufio.NewReader(out).ReadString('\n')
-	if err != nil {
-		t.Fatalf("parley %s has printed no address: %v", args[0], err)
+	t.Cleanup(func() { _ = stage.Wait() }) // the end of the test has interrupted it
+	for lines := bufio.NewScanner(out); lines.Scan(); {
+		if _, rest, found := strings.Cut(lines.Text(), "http://"); found {
+			return "http://" + strings.TrimSpace(rest)
+		}
 	}
-	return strings.TrimSpace(address)
+	t.Fatalf("parley %s has printed no address", args[0])
+	return ""
 }
 
 // photograph writes the first screen of a page.

@@ -41,7 +41,7 @@ func TestLivePage(t *testing.T) {
 	p.MustBeClean(address + "events")
 	up.Interrupt()
 	up.WaitForExit(0)
-	p.Await(`document.querySelector(".live-state").innerText.includes("Connection lost")`)
+	p.Await(`document.querySelector(".live-state").innerText.startsWith("Stopped")`)
 }
 
 // checkLivePage checks the page that a capital serves: it must show the statement that the record

@@ -929,7 +929,7 @@
       "table",
       {},
       h("thead", {}, h("tr", {}, head.map((x) => h("th", { scope: "col" }, x)))),
-      h("tbody", {}, rows.map((row) => h("tr", {}, row.map((x, i) => i ? h("td", {}, x) : h("th", { scope: "row" }, x)))))
+      h("tbody", {}, rows.map((row2) => h("tr", {}, row2.map((x, i) => i ? h("td", {}, x) : h("th", { scope: "row" }, x)))))
     ));
   }
   function scale(map, party, from, to2) {
@@ -1038,9 +1038,9 @@
      */
     show(version) {
       this.version = version;
-      this.versions.querySelectorAll("tbody tr").forEach((row, i) => {
-        row.classList.toggle("talks-now", i + 1 === version);
-        row.classList.toggle("talks-ahead", i + 1 > version);
+      this.versions.querySelectorAll("tbody tr").forEach((row2, i) => {
+        row2.classList.toggle("talks-now", i + 1 === version);
+        row2.classList.toggle("talks-ahead", i + 1 > version);
       });
       const places = (this.talks.map?.path ?? []).slice(0, version).map((deal) => this.place(deal));
       const covered = places.map(([x, y], i) => places.slice(i + 1).some((later) => Math.hypot(later[0] - x, later[1] - y) < 14));
@@ -1453,6 +1453,7 @@
       this.run = run;
       this.exact = run.entries.size > 0 || Boolean(run.live);
       this.back = 0;
+      this.index = 0;
       this.chosen = "";
       this.height = Infinity;
       this.indexes = h("div.indexes");
@@ -1481,11 +1482,12 @@
         ...run.held[c].at(t12)
       }));
       const machines = this.exact ? folded(all, this.height) : all;
-      const state = JSON.stringify([width, this.back, this.chosen, run.moves(t12), machines.map((m) => ({ ...m, log: [...m.log] }))]);
+      const state = JSON.stringify([width, this.back, this.index, this.chosen, run.moves(t12), machines.map((m) => ({ ...m, log: [...m.log] }))]);
       this.t = t12;
       if (state === this.state) return;
       this.state = state;
       const end = machines.reduce((n, m) => Math.max(n, m.snapshot, ...m.log.keys()), 0);
+      this.reveal(end - room + 1);
       this.back = Math.max(Math.min(this.back, end - room), 0);
       const last = end - this.back;
       const first = Math.max(last - room + 1, 1);
@@ -1519,6 +1521,16 @@
       if (!this.exact) setText(this.note, "This trace is from an earlier version of Parley: it has no commit indexes and no snapshots.");
       if (run.live) setText(this.note, "Showing only the latest entries reported by each node.");
       if (focused) this.el.querySelector(`[data-key="${focused}"]`)?.focus();
+    }
+    /**
+     * reveal turns back to the selected move, since one poll can bring more entries than there are columns.
+     * @param {number} first the index of the first column, unless the logs are turned back
+     */
+    reveal(first) {
+      const wanted = this.index ? `${this.index} ${first}` : void 0;
+      if (wanted === this.revealed) return;
+      this.revealed = wanted;
+      this.back = this.index ? first - this.index : 0;
     }
     change(values) {
       Object.assign(this, values);
@@ -1654,8 +1666,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     if (nodes.length <= FEW && heightOfRows(nodes) <= height) return nodes;
     const groups = /* @__PURE__ */ new Map();
     for (const node of nodes) {
-      const row = JSON.stringify({ ...node, c: null, name: null, log: [...node.log] });
-      groups.set(row, [...groups.get(row) ?? [], node]);
+      const row2 = JSON.stringify({ ...node, c: null, name: null, log: [...node.log] });
+      groups.set(row2, [...groups.get(row2) ?? [], node]);
     }
     return [...groups.values()].map(([first, ...others]) => ({ ...first, others: others.map(({ name }) => name) }));
   }
@@ -1666,6 +1678,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
 
   // sim/internal/web/machines.js
   var UNOBSERVED = "The nodes were not being observed at this time, so the leader and logs are unknown.";
+  var ONE_POLL = 100;
   var Machines = class {
     /** seek is called with a step of the run. details is the pane that can replace the network. */
     constructor(seek, details) {
@@ -1726,7 +1739,25 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     }
     /** showLogs draws the logs at the moment of the last call of show. height is the px that the first screen has for their rows. */
     showLogs(height = Infinity) {
-      this.logs?.change({ t: this.moment.t, height });
+      const index = this.liveIndex();
+      this.logs?.change({ t: index ? this.seenCommitted(index) : this.moment.t, index, height });
+    }
+    /** liveIndex returns the index of the move at which a live page stands, or 0. */
+    liveIndex() {
+      const { run, moment } = this;
+      const step = run.steps[moment.step];
+      const isAtMove = !moment.idle && step?.t === moment.t && step.kind !== "waiting";
+      return run.live && isAtMove && run.isObserved(moment.t) ? step.index ?? 0 : 0;
+    }
+    /**
+     * seenCommitted returns when a live page had read logs in which an entry is committed. It polls them, so they lag.
+     * @param {number} index
+     */
+    seenCommitted(index) {
+      const firstRead = ({ times, values }) => times[values.findIndex(({ commit }) => commit >= index)];
+      const reads = this.run.held.map(firstRead).filter((t12) => t12 !== void 0);
+      const first = Math.min(...reads);
+      return Math.max(this.moment.t, ...reads.filter((t12) => t12 - first < ONE_POLL));
     }
   };
 
@@ -1884,7 +1915,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {string} [note]
      */
     write(rows, note) {
-      const items = [...new Set(rows)].sort((a, b) => a.at - b.at).map((row) => itemOf(row, this.run));
+      const items = [...new Set(rows)].sort((a, b) => a.at - b.at).map((row2) => itemOf(row2, this.run));
       put(this.rows, items.length > 0 && h("ul", {}, items), note && h("p.log-told", {}, note));
     }
     /** deselect closes the pane, unless it has a form. */
@@ -1922,13 +1953,13 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     const until = open ? "" : `, until ${when(to2, run)}`;
     return [{ at: from, text: `${lanes.map((c) => run.name(c)).join(", ")}: ${words[0]}${until}.`, machine: true }];
   }
-  function itemOf({ at: at3, index, yes, row, text, lines = [], machine }, run) {
+  function itemOf({ at: at3, index, yes, row: row2, text, lines = [], machine }, run) {
     const cells = [when(at3, run), !run.political && index && `index ${index}`, yes && `consents: ${yes}`];
     return h(
       machine ? "li.technical" : "li",
       {},
       h("p.sub", {}, cells.filter(Boolean).join(" · ")),
-      h("p", {}, row ?? text),
+      h("p", {}, row2 ?? text),
       lines.map((line2) => h("p.effect", {}, line2.text))
     );
   }
@@ -2075,13 +2106,13 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.shown = terms;
       this.el.hidden = !terms.rows.length;
       if (this.el.hidden) return put(this.el);
-      const hasIndexes = !run.political && terms.rows.some((row) => row.index);
+      const hasIndexes = !run.political && terms.rows.some((row2) => row2.index);
       const heads = ["Term", "Value", "Agreement", ...hasIndexes ? ["Index"] : [], "Until"];
       const table3 = h(
         "table",
         {},
         h("thead", {}, h("tr", {}, heads.map((text) => h("th", { scope: "col" }, text)))),
-        h("tbody", {}, terms.rows.map((row) => rowOf(row, hasIndexes)))
+        h("tbody", {}, terms.rows.map((row2) => rowOf(row2, hasIndexes)))
       );
       put(
         this.el,
@@ -2091,15 +2122,15 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       );
     }
   };
-  function rowOf(row, hasIndexes) {
+  function rowOf(row2, hasIndexes) {
     return h(
       "tr",
       {},
-      h("th", { scope: "row", dir: "auto" }, row.sameTerm ? h("span.sr", {}, row.term) : row.term),
-      h("td", { dir: "auto" }, row.value),
-      h("td", {}, row.agreement),
-      hasIndexes && h("td.num", {}, String(row.index ?? "")),
-      h("td", {}, row.until)
+      h("th", { scope: "row", dir: "auto" }, row2.sameTerm ? h("span.sr", {}, row2.term) : row2.term),
+      h("td", { dir: "auto" }, row2.value),
+      h("td", {}, row2.agreement),
+      hasIndexes && h("td.num", {}, String(row2.index ?? "")),
+      h("td", {}, row2.until)
     );
   }
 
@@ -2159,7 +2190,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         const dots = h("span.dots", { "aria-hidden": "true" });
         const words = h("span.sr");
         const go2 = h("button.link", { type: "button", onclick: () => this.seek({ move: i }) }, String(i + 1));
-        const row = h(
+        const row2 = h(
           "tr.ahead",
           {},
           h("td", {}, go2),
@@ -2170,9 +2201,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
           h(e.refused ? "td.what.refused" : "td.what", {}, e.text, i + 1 === this.first ? h("strong.differs", {}, "the first difference") : null),
           h("td", {}, dots, words)
         );
-        if (i + 1 === this.first) row.classList.add("first");
-        this.rows.push({ row, dots, words });
-        this.body.append(row);
+        if (i + 1 === this.first) row2.classList.add("first");
+        this.rows.push({ row: row2, dots, words });
+        this.body.append(row2);
       }
     }
     /** show draws a moment. Out of sight, the table waits until the slider rests, because its squares take long to paint. */
@@ -2218,13 +2249,13 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const stored = run.live ? "known to be stored" : "stored";
       setText(this.rows[i].words, `${stored} by ${words(without(this.stored))}, applied by ${words(without(this.applied))}`);
     }
-    keepInView(row) {
-      if (!row) {
+    keepInView(row2) {
+      if (!row2) {
         this.box.scrollTop = 0;
         return;
       }
-      const top = row.offsetTop - 40;
-      const bottom = row.offsetTop + row.offsetHeight - this.box.clientHeight + 8;
+      const top = row2.offsetTop - 40;
+      const bottom = row2.offsetTop + row2.offsetHeight - this.box.clientHeight + 8;
       if (this.box.scrollTop > top) this.box.scrollTop = top;
       else if (this.box.scrollTop < bottom) this.box.scrollTop = bottom;
     }
@@ -5039,8 +5070,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       }
       const message = this.messageAt(x, y);
       if (message) return this.showTip({ x, y, message, text: this.run.explain(message) });
-      const bar = this.bars[Math.floor((y - TOP) / BAR)];
-      if (y >= TOP && bar) return this.showTip({ x, y, text: `${bar.title}: ${bar.text}` });
+      const bar2 = this.bars[Math.floor((y - TOP) / BAR)];
+      if (y >= TOP && bar2) return this.showTip({ x, y, text: `${bar2.title}: ${bar2.text}` });
       const c = Math.floor((y - this.first) / this.row);
       if (c < 0 || c >= this.run.capitals.length) return this.showTip(null);
       this.showTip({ x, y, text: this.explainLane(c, this.run.axis.at(this.xAt(x))) });
@@ -5238,25 +5269,25 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {Lane} lane
      */
     showRow(party, frame, lane) {
-      const row = this.rows.get(party.id) ?? this.newRow(party.id);
+      const row2 = this.rows.get(party.id) ?? this.newRow(party.id);
       const trouble = this.troubles.get(party.id);
       const isOpen = party.id === this.opened;
       const state = JSON.stringify([party, trouble, isOpen, lane, frame.width]);
-      if (state === row.state) return row.el;
-      row.state = state;
+      if (state === row2.state) return row2.el;
+      row2.state = state;
       const y = lane.y - (frame.isNarrow && frame.namesAbove ? 32 : 0);
       const [left, right] = frame.isNarrow ? [0, frame.namesAt - 2] : [frame.right + GAP, frame.width];
       const height = lane.box.bottom - lane.box.top;
       const isHigh = height >= TWO_LINES && !frame.isNarrow;
       const room = (right - left - 20) * (height >= THREE_LINES ? 1.6 : 1);
       const note = isHigh && notesOf(party).find((words) => widthOf(words, 11.5) < room);
-      place(row.el, { left, right, top: y - HALF, bottom: y + HALF });
-      row.el.className = `party ${party.sign || "none"}`;
-      row.button.setAttribute("aria-expanded", String(isOpen));
+      place(row2.el, { left, right, top: y - HALF, bottom: y + HALF });
+      row2.el.className = `party ${party.sign || "none"}`;
+      row2.button.setAttribute("aria-expanded", String(isOpen));
       const word = h(frame.isNarrow || trouble && !isHigh ? "span.sr" : "span.says", {}, party.word);
       const below = trouble ? h(frame.isNarrow ? "span.sr" : "span.hindered", {}, trouble) : note && h("span.sub", {}, note);
-      put(row.button, sign(party.sign), h("span.sr", {}, party.name), word, below);
-      return row.el;
+      put(row2.button, sign(party.sign), h("span.sr", {}, party.name), word, below);
+      return row2.el;
     }
     /** @param {string} id */
     newRow(id) {
@@ -5265,9 +5296,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         this.open(id === this.opened ? "" : id);
       };
       const button = h("button", { type: "button", onclick, onblur: () => queueMicrotask(() => this.close(id)) });
-      const row = { el: h("li", {}, button), button, state: "" };
-      this.rows.set(id, row);
-      return row;
+      const row2 = { el: h("li", {}, button), button, state: "" };
+      this.rows.set(id, row2);
+      return row2;
     }
     /**
      * @param {Party} party
@@ -5338,8 +5369,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     const rows = run.course.stakes.filter(({ plan }) => isUnfolded(run, chosen, plan)).flatMap((stake) => stake.rows);
     const parts = [...run.plans.keys()].flatMap((plan) => versionsOf(run, plan).map(({ span }) => span));
     const bands = run.course.bands.filter((band) => band.plan === chosen);
-    const spans = [...parts, ...bands, ...rows.flatMap((row) => row.pieces ?? [])];
-    const flags = rows.flatMap((row) => row.flags ?? []);
+    const spans = [...parts, ...bands, ...rows.flatMap((row2) => row2.pieces ?? [])];
+    const flags = rows.flatMap((row2) => row2.flags ?? []);
     return [
       ...spans.map((span) => want(span, span.words.at(bands.includes(span) && room >= 2 * WIDEST ? -2 : -1))),
       ...flags.map((flag) => want(flag, flag.words.at(room < 2 * WIDEST ? -1 : 0)))
@@ -5373,14 +5404,14 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     };
     return run.plansAt(Infinity).map(({ plan, title }) => {
       const stake = isUnfolded(run, frame.plan, plan) ? stakeOf(run, plan) : void 0;
-      const bar = slot(plan, wrap(title, room, BOLD), BAR2);
+      const bar2 = slot(plan, wrap(title, room, BOLD), BAR2);
       const mostIfWide = stake?.more ? 1 : 2;
       const lines = stake ? othersOf(stake, frame.width - frame.left, frame.isNarrow ? MOST_LINES : mostIfWide).length : 0;
       const name = stake?.rows.some(({ key }) => key.startsWith("term ")) && !stake.more ? "Other terms" : "Terms";
       const others = lines ? slot("others", [name], lines * LINE) : void 0;
-      const rows = (stake?.rows ?? []).map((row) => slot(row.key, wrap(row.name, room, PLAIN), heightOf(row, frame)));
+      const rows = (stake?.rows ?? []).map((row2) => slot(row2.key, wrap(row2.name, room, PLAIN), heightOf(row2, frame)));
       y += 3;
-      return { plan, bar, rows, others, bottom: y };
+      return { plan, bar: bar2, rows, others, bottom: y };
     });
   }
 
@@ -5512,7 +5543,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.folded = run.capitals.length - rows.length;
       this.isNarrow = width < NARROW2;
       this.namesAt = this.isNarrow && plan ? SIGN : 0;
-      const longest = this.namesAt + Math.max(LEAST_NAME, ...rows.map((row) => widthOf(labelsOf(run, row)[1], SIZE2)));
+      const longest = this.namesAt + Math.max(LEAST_NAME, ...rows.map((row2) => widthOf(labelsOf(run, row2)[1], SIZE2)));
       this.namesAbove = this.isNarrow && longest > width / 3.5;
       const names = this.isNarrow ? longest : Math.min(Math.max(longest, titlesWidth(run)), WIDEST_NAME, width / 4);
       this.left = (this.namesAbove ? 0 : names) + MARK + 12;
@@ -5538,8 +5569,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     fitLanes(run, rows, names, room) {
       const lowest = this.isNarrow ? HIGH_ROW : LOWEST_ROW;
       const highest = Math.floor(Math.min((room - this.lanesTop) / rows.length, Math.max(46, innerHeight / 18)));
-      for (let row = Math.max(highest, lowest); row >= lowest; row--) {
-        this.placeLanes(run, rows, names, row);
+      for (let row2 = Math.max(highest, lowest); row2 >= lowest; row2--) {
+        this.placeLanes(run, rows, names, row2);
         if (this.height <= room) return;
       }
     }
@@ -5549,21 +5580,21 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {number} names
      * @param {number} row px for a row without faults and with a short name
      */
-    placeLanes(run, rows, names, row) {
+    placeLanes(run, rows, names, row2) {
       const { width } = this;
-      const above = this.namesAbove ? 42 : Math.min(row - MARK - 1, 27);
+      const above = this.namesAbove ? 42 : Math.min(row2 - MARK - 1, 27);
       let bottom = this.lanesTop + Math.max(27 - above, 0);
       this.lanes = rows.map((capitals) => {
         const [capital] = capitals;
         const forms = labelsOf(run, capitals).map((text) => wrap(text, this.namesAbove ? width - SIGN : names - this.namesAt, PLAIN));
-        const lines = forms[0].length * LINE <= row && !this.isNarrow ? forms[0] : forms[1];
+        const lines = forms[0].length * LINE <= row2 && !this.isNarrow ? forms[0] : forms[1];
         const ofName = this.namesAbove ? above + (lines.length - 1) * LINE : lines.length * LINE / 2;
         const start = bottom;
         const ofFault = faultsOf(run, capital).length ? MARK + LINE : 0;
         const y = start + Math.max(above, ofName, ofFault);
         const hasWait = run.course.marks.some(({ kind, lane }) => kind === "waiting" && lane === capital);
-        const ofWait = hasWait && row >= HIGH_ROW ? LINE + 2 : 0;
-        const below = Math.max(row - above, this.roomBelow(run, capital), ofWait);
+        const ofWait = hasWait && row2 >= HIGH_ROW ? LINE + 2 : 0;
+        const below = Math.max(row2 - above, this.roomBelow(run, capital), ofWait);
         bottom = y + Math.max(below, this.namesAbove ? 0 : ofName, this.isNarrow ? ofFault + 2 : 0);
         return { name: run.capitals[capital].name, capital, capitals, lines, y, box: { left: this.left, right: this.right, top: start, bottom } };
       });
@@ -5738,15 +5769,15 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       for (const block of this.frame.blocks) this.drawBlock(block);
     }
     /** @param {Block} block */
-    drawBlock({ plan, bar, rows, others, bottom }) {
+    drawBlock({ plan, bar: bar2, rows, others, bottom }) {
       const { frame, drawing: { run } } = this;
       const stake = stakeOf(run, plan);
       const parts = versionsOf(run, plan).filter(({ span }) => frame.reaches(span.from));
-      for (const { span, stages } of parts) this.drawPart(span, stages, bar);
+      for (const { span, stages } of parts) this.drawPart(span, stages, bar2);
       this.poles.push(s("path.rule", { d: `M0 ${bottom - 2}H${frame.width}` }));
       for (const slot of rows) {
-        const row = stake?.rows.find(({ key }) => key === slot.key);
-        if (row) this.drawRow(row, slot);
+        const row2 = stake?.rows.find(({ key }) => key === slot.key);
+        if (row2) this.drawRow(row2, slot);
       }
       if (!others || !stake || !parts.length) return;
       const box = { left: frame.left, right: frame.width, top: others.top, bottom: others.bottom };
@@ -5799,23 +5830,23 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {StakeRow} row
      * @param {Slot} slot
      */
-    drawRow(row, { name, head, top, bottom }) {
+    drawRow(row2, { name, head, top, bottom }) {
       const { frame, drawing } = this;
       const isDrawn = (span) => frame.reaches(span.from);
-      const pieces = (row.pieces ?? []).filter(isDrawn);
+      const pieces = (row2.pieces ?? []).filter(isDrawn);
       this.write("term-name", name, INDENT, frame.isNarrow ? head : (top + bottom - name.length * LINE) / 2);
-      if (row.needed) return this.drawStairs(pieces, row.needed, top, bottom);
+      if (row2.needed) return this.drawStairs(pieces, row2.needed, top, bottom);
       const hasFlagLine = bottom - top >= 2 * LINE || !pieces.length;
       const flagTop = bottom - (hasFlagLine ? LINE + 1 : 4);
       for (const span of pieces) {
         const box = { ...extentOf(span, frame), top, bottom };
-        const words = `${row.name}: ${span.words[0]}`;
+        const words = `${row2.name}: ${span.words[0]}`;
         this.shapes.push(s(`rect.piece.is-${span.kind}`, { ...rectOf(box), rx: 4 }, drawing.titleOf(span, words)));
-        this.fill(`is-${span.kind}`, [...span.words, "…"], row.flags ? { ...box, bottom: flagTop } : box);
+        this.fill(`is-${span.kind}`, [...span.words, "…"], row2.flags ? { ...box, bottom: flagTop } : box);
         if (span.version) this.values.push({ span, box, name: words });
-        if (span.kind === "met" || pieces.length === 1) this.drawArrow(row.source, box);
+        if (span.kind === "met" || pieces.length === 1) this.drawArrow(row2.source, box);
       }
-      row.flags?.filter(isDrawn).forEach((flag, i, all) => this.drawFlag(flag, all[i - 1], { ...extentOf(flag, frame), top: flagTop, bottom }));
+      row2.flags?.filter(isDrawn).forEach((flag, i, all) => this.drawFlag(flag, all[i - 1], { ...extentOf(flag, frame), top: flagTop, bottom }));
     }
     /**
      * @param {Span} flag
@@ -5836,9 +5867,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {Box} box
      */
     drawArrow(source, box) {
-      const bar = this.frame.blocks.find(({ plan }) => plan === source)?.bar;
-      if (!bar) return;
-      const [from, to2, back] = bar.top < box.top ? [bar.top + BAR2, box.top + 5, -6] : [bar.top, box.bottom - 5, 6];
+      const bar2 = this.frame.blocks.find(({ plan }) => plan === source)?.bar;
+      if (!bar2) return;
+      const [from, to2, back] = bar2.top < box.top ? [bar2.top + BAR2, box.top + 5, -6] : [bar2.top, box.bottom - 5, 6];
       this.shapes.push(s("path.requires", { d: `M${box.left} ${from}V${to2}m-4 ${back}l4 ${-back}l4 ${back}` }));
     }
     /**
@@ -5900,7 +5931,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         if (!isUnused) this.drawDeadline(x, phases.some((span) => !span.open && span.to === at3));
       }
       const marks = marksOf(run, frame.plan).filter((mark2) => frame.reaches(mark2.at));
-      for (const { plan: plan2, bar } of frame.blocks) this.placeMarks(void 0, bar.top + BAR2 / 2, marks.filter((mark2) => mark2.lane < 0 && mark2.plan === plan2));
+      for (const { plan: plan2, bar: bar2 } of frame.blocks) this.placeMarks(void 0, bar2.top + BAR2 / 2, marks.filter((mark2) => mark2.lane < 0 && mark2.plan === plan2));
       for (const lane of frame.lanes) this.placeMarks(lane, lane.y, marks.filter((mark2) => lane.capitals.includes(mark2.lane)));
       const stakes = new Stakes(this);
       this.drawTies();
@@ -6189,8 +6220,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const kind = lookOf(mark2);
       const follows = mark2.policy || ["arrival", "violation", "extension"].includes(mark2.kind);
       const isStruck = mark2.refused || mark2.givenUp || mark2.kind === "dropped";
-      const row = `${when(mark2.at, this.run)} · ${mark2.text ?? mark2.told?.text}${more ? ` (and ${more} more)` : ""}`;
-      const title = [row, ...(mark2.told?.lines ?? []).map((line2) => line2.text)].join("\n");
+      const row2 = `${when(mark2.at, this.run)} · ${mark2.text ?? mark2.told?.text}${more ? ` (and ${more} more)` : ""}`;
+      const title = [row2, ...(mark2.told?.lines ?? []).map((line2) => line2.text)].join("\n");
       return s(
         `g.move.${kind}${follows ? ".hollow" : ""}${this.isAside(mark2) ? ".aside" : ""}`,
         { transform: `translate(${x} ${y})` },
@@ -6336,16 +6367,16 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     show(frame, plans) {
       const focused = [...this.el.children].findIndex((el) => el === document.activeElement);
       const isOne = frame.blocks.length === 1;
-      patch(this.el, frame.blocks.flatMap(({ plan, bar }) => {
+      patch(this.el, frame.blocks.flatMap(({ plan, bar: bar2 }) => {
         const isChosen = plan === frame.plan;
         const choice = { type: "button", "data-plan": plan, "aria-pressed": String(isChosen), onclick: () => this.choose(plan) };
-        const name = h(isOne ? "p.plan-name" : "button.plan-name", isOne ? {} : choice, bar.name.join("\n"));
+        const name = h(isOne ? "p.plan-name" : "button.plan-name", isOne ? {} : choice, bar2.name.join("\n"));
         const right = isChosen && !frame.isNarrow ? frame.left - 10 : frame.width;
-        place(name, { left: 0, right, top: bar.head, bottom: frame.isNarrow ? bar.top : bar.bottom });
+        place(name, { left: 0, right, top: bar2.head, bottom: frame.isNarrow ? bar2.top : bar2.bottom });
         const now = !isOne && plans.find((one) => one.plan === plan);
         const words = now && [sign(now.byFault ? "fault" : now.badgeSign), [now.badge.toLowerCase(), now.byFault].filter(Boolean).join(" · ")];
         const state = h(frame.isNarrow ? "p.sr" : "p.plan-state", {}, words);
-        if (!frame.isNarrow) place(state, { left: frame.right + 16, right: frame.width, top: bar.top, bottom: bar.top + BAR2 });
+        if (!frame.isNarrow) place(state, { left: frame.right + 16, right: frame.width, top: bar2.top, bottom: bar2.top + BAR2 });
         return [name, state];
       }));
       this.el.children[focused]?.focus({ preventScroll: true });
@@ -6784,7 +6815,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       "table.steps",
       {},
       h("thead", {}, h("tr", {}, head.map((text) => h("th", { scope: "col" }, text)))),
-      h("tbody", {}, rows.map((row) => h("tr", {}, row.map(cell))))
+      h("tbody", {}, rows.map((row2) => h("tr", {}, row2.map(cell))))
     ));
   }
   function warningItem({ line: line2, text, cure }) {
@@ -7048,19 +7079,767 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       ]);
     }
   };
-  function follow(address, onmore) {
-    const state = h("span.sub.live-state", { role: "status" }, "live");
-    const source = new EventSource(address);
-    source.addEventListener("open", () => setText(state, "live"));
-    source.addEventListener("more", (e) => onmore(JSON.parse(e.data)));
-    source.addEventListener("reload", () => location.reload());
-    source.addEventListener("error", () => {
-      const over = source.readyState === EventSource.CLOSED;
-      setText(state, over ? "The cluster has stopped, or this address is no longer valid." : "Connection lost. Reconnecting …");
-    });
-    window.addEventListener("pagehide", () => source.close());
-    return state;
+
+  // sim/internal/web/controls.js
+  function row(...parts) {
+    return h("p.opts", {}, parts);
   }
+  function buttons(group, options, pressed, choose) {
+    return options.map(({ id, name }) => {
+      const isPressed = pressed.includes(id);
+      const props = { type: "button", name: `${group} ${id}`, "aria-pressed": String(isPressed), onclick: () => choose(id) };
+      return h(isPressed ? "button.opt.now" : "button.opt", props, name);
+    });
+  }
+  function toggles(options, pressed, choose, group = "capital") {
+    const toggled = (id) => pressed.includes(id) ? pressed.filter((one) => one !== id) : [...pressed, id];
+    return buttons(group, options, pressed, (id) => choose(toggled(id)));
+  }
+  function field(name, value, enter, placeholder = "") {
+    return h("label", {}, `${name} `, textInput(name, value, enter, placeholder));
+  }
+  function textInput(name, value, enter, placeholder) {
+    const submit = () => {
+      if (!enter || input.value === input.defaultValue) return;
+      input.defaultValue = input.value;
+      enter(input.value.trim());
+    };
+    const onkeydown = (e) => e.key === "Enter" && submit();
+    const size = Math.max(value.length, placeholder.length, 7);
+    const plain = { autocomplete: "off", autocapitalize: "off", spellcheck: "false" };
+    const input = h("input", { name, value, size, placeholder, disabled: !enter, ...plain, onkeydown, onblur: submit, onchange: submit });
+    return input;
+  }
+
+  // sim/internal/web/stepform.js
+  var StepForm = class {
+    /** @param {Hooks} hooks */
+    constructor(hooks) {
+      this.hooks = hooks;
+      this.subject = void 0;
+      this.opener = null;
+      this.redraw = () => {
+      };
+      this.isPressed = false;
+      this.body = h("div");
+      this.message = h("p.why-not", { role: "status" });
+      const onkeydown = (e) => this.key(e);
+      const onpointerdown = (e) => this.press(e);
+      this.el = h("div.step-form", { role: "group", tabindex: -1, hidden: true, onkeydown, onpointerdown }, this.body, this.message);
+    }
+    /**
+     * key lets Delete remove the step after a click on it, as on its grip.
+     * @param {KeyboardEvent} e
+     */
+    key(e) {
+      const isDelete = e.key === "Delete" || e.key === "Backspace";
+      const step = this.subject?.step;
+      if (isDelete && e.target === this.el && step !== void 0) this.hooks.commit({ do: "remove", step });
+    }
+    /**
+     * press keeps a button until it is released. If it were drawn again meanwhile, the click would be lost.
+     * @param {PointerEvent} e
+     */
+    press(e) {
+      if (!(e.target instanceof HTMLButtonElement)) return;
+      this.isPressed = true;
+      const pressing = new AbortController();
+      const release = () => {
+        pressing.abort();
+        this.isPressed = false;
+        this.redraw();
+      };
+      for (const type of ["click", "pointercancel", "keydown"]) addEventListener(type, release, { signal: pressing.signal });
+    }
+    get isOpen() {
+      return Boolean(this.subject);
+    }
+    /** @param {Subject} subject */
+    open(subject) {
+      this.subject = subject;
+      this.opener = /** @type {HTMLElement} */
+      document.activeElement;
+      this.el.setAttribute("aria-label", subject.name);
+      this.el.hidden = false;
+      put(this.body);
+      this.say("");
+      this.el.focus({ preventScroll: true });
+    }
+    /** close says whether it was open. */
+    close() {
+      if (!this.isOpen) return false;
+      const hasFocus = this.el.closest(".details-pane")?.contains(document.activeElement);
+      this.hooks.onclose(hasFocus ? this.opener : null);
+      this.subject = void 0;
+      this.el.hidden = true;
+      return true;
+    }
+    /** cancel closes the form, and forgets what is being typed. */
+    cancel() {
+      this.takeTyped();
+      return this.close();
+    }
+    /** takeTyped returns what is being typed, and takes it out, so that it does not count when its field goes. */
+    takeTyped() {
+      const input = document.activeElement;
+      const isTyped = input instanceof HTMLInputElement && this.el.contains(input) && input.value !== input.defaultValue;
+      if (!isTyped) return void 0;
+      const typed = input.value;
+      input.value = input.defaultValue;
+      return typed;
+    }
+    /**
+     * @param {string} words
+     * @param {boolean} [isError]
+     */
+    say(words, isError = false) {
+      this.message.classList.toggle("sub", !isError);
+      setText(this.message, words);
+      if (isError) this.message.scrollIntoView({ block: "nearest" });
+    }
+    /** @param {number} line */
+    lineLink(line2) {
+      return h("button.link", { type: "button", name: "line", onclick: () => this.hooks.showLine(line2) }, `Line ${line2}`);
+    }
+    /**
+     * @param {Played} played
+     * @param {Run} run
+     */
+    show(played, run) {
+      this.redraw = () => this.show(played, run);
+      if (!this.subject || this.isPressed) return;
+      const rows = this.subject.rows(played, run);
+      if (!rows) {
+        this.cancel();
+        return;
+      }
+      const focused = this.body.contains(document.activeElement) && document.activeElement?.getAttribute("name");
+      const typed = this.takeTyped();
+      const scrolled = this.body.querySelector(".term-sheet")?.scrollTop ?? 0;
+      const hadSheet = Boolean(this.body.querySelector(".term-sheet"));
+      put(this.body, rows);
+      if (!hadSheet && this.body.querySelector(".term-sheet")) this.el.scrollIntoView({ block: "nearest" });
+      this.body.querySelector(".term-sheet")?.scrollTo(0, scrolled);
+      if (!focused) return;
+      const successor = this.body.querySelector(`[name="${CSS.escape(focused)}"]:enabled`);
+      (successor ?? this.el).focus({ preventScroll: true });
+      if (!(successor instanceof HTMLInputElement)) return;
+      if (typed === void 0) successor.select();
+      else successor.value = typed;
+    }
+  };
+
+  // sim/report/page/web/commands.js
+  var KEPT = 100;
+  var MOST_WAITING = 3;
+  var REPAIRS = ["heal", "restart"];
+  var TOO_MANY = `${MOST_WAITING} commands are still running. Wait for one to end, or heal or restart a node.`;
+  var LOST2 = 'The result is unknown, because the connection ended. To see the recorded moves, run "parley record".';
+  function commandLine(line2) {
+    const parts = line2.split(/ (?=--)/).map((part) => h("span", { dir: "ltr" }, part));
+    return h("code", {}, parts.map((part, i) => [i > 0 && " ", part]));
+  }
+  var Commands = class {
+    /**
+     * @param {Entry[]} earlier those from before the page was loaded again
+     * @param {() => void} onchange a command has started or ended
+     */
+    constructor(earlier, onchange) {
+      this.onchange = onchange;
+      this.items = /* @__PURE__ */ new Map();
+      this.running = /* @__PURE__ */ new Set();
+      this.hint = h("p.sub", {}, "Each click runs a command. It appears here, with its output.");
+      this.el = h("div.commands", { role: "log", "aria-label": "Commands", tabindex: 0 }, this.hint);
+      for (const entry of earlier) this.add(entry.isOver ? entry : { ...entry, output: LOST2, isOver: true });
+    }
+    get entries() {
+      return [...this.items.keys()];
+    }
+    /**
+     * run says whether the command succeeded.
+     * @param {string} key names its button, which is off meanwhile
+     * @param {Command} command
+     */
+    async run(key, command) {
+      const { verb } = command;
+      if (this.running.size >= MOST_WAITING && !REPAIRS.includes(verb)) {
+        this.add({ verb, line: "", output: TOO_MANY, isOver: true });
+        return false;
+      }
+      const entry = { verb, line: "", output: "waiting …" };
+      this.add(entry);
+      this.running.add(key);
+      this.onchange();
+      const result = await this.send(command, entry).catch(() => ({ output: LOST2 }));
+      this.draw(Object.assign(entry, result, { isOver: true }));
+      this.running.delete(key);
+      this.onchange();
+      return entry.status === 0;
+    }
+    /**
+     * send shows the command line as soon as the server has written it, and returns the result.
+     * @param {Command} command
+     * @param {Entry} entry
+     * @returns {Promise<{output: string, status?: number}>}
+     */
+    async send(command, entry) {
+      const headers = { "Content-Type": "application/json" };
+      const response = await fetch("command", { method: "POST", headers, body: JSON.stringify(command) });
+      if (!response.ok) return { output: await response.text() };
+      let result = { output: LOST2 };
+      for await (const { progress, answer, error } of messagesOf(response)) {
+        if (progress) this.draw(Object.assign(entry, { line: progress }));
+        else result = answer ?? { output: error };
+      }
+      return result;
+    }
+    /**
+     * add folds the commands that have ended, and puts a new one above them.
+     * @param {Entry} entry
+     */
+    add(entry) {
+      for (const [older, item2] of this.items) {
+        if (!older.isOver) continue;
+        item2.open = false;
+        if (this.items.size < KEPT) continue;
+        item2.remove();
+        this.items.delete(older);
+      }
+      const item = h("details", { open: true }, h("summary"), h("samp"));
+      this.items.set(entry, item);
+      this.draw(entry);
+      this.hint.remove();
+      this.el.prepend(item);
+      this.el.scrollTo(0, 0);
+    }
+    /** @param {Entry} entry */
+    draw(entry) {
+      const { verb, line: line2, output, status, isOver } = entry;
+      const item = this.items.get(entry);
+      const title = line2 ? commandLine(line2) : h("b", {}, isOver ? `Could not ${verb}` : `Starting to ${verb}`);
+      item.classList.toggle("waiting", !isOver);
+      item.classList.toggle("failed", Boolean(isOver) && status !== 0);
+      put(item.firstElementChild, title, status > 0 && h("span.sub", {}, `exit status ${status}`));
+      put(item.lastElementChild, output.trim());
+    }
+  };
+  async function* messagesOf(response) {
+    const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+    let rest = "";
+    for (let read = await reader.read(); !read.done; read = await reader.read()) {
+      const lines = (rest + read.value).split("\n");
+      rest = lines.pop();
+      yield* lines.map((line2) => JSON.parse(line2));
+    }
+  }
+
+  // sim/internal/web/termsheet.js
+  var MOST_VALUES = 5;
+  var TermSheet = class {
+    /**
+     * @param {(setting: Setting) => void} choose
+     * @param {number} [mostValues] how many values of a term get a button
+     */
+    constructor(choose, mostValues = MOST_VALUES) {
+      this.mostValues = mostValues;
+      this.choose = choose;
+      this.shown = /* @__PURE__ */ new Map();
+      this.added = { term: "", value: "" };
+    }
+    /**
+     * @param {Pick<Played, "terms" | "isTask">} played
+     * @param {Partial<Handle>} handle
+     */
+    rows({ terms, isTask }, handle) {
+      const isSet = ({ id }) => Object.hasOwn(handle.set ?? {}, id) || handle.dropped?.includes(id);
+      for (const term of [...terms.filter(isSet), ...terms]) {
+        if (!this.shown.has(term.id)) this.shown.set(term.id, term);
+      }
+      return [h("div.term-sheet", {}, [...this.shown.values()].map((term) => this.termRow(term, handle))), !isTask && this.newRow(terms)];
+    }
+    /**
+     * @param {Term} term
+     * @param {Partial<Handle>} handle
+     */
+    termRow({ id, name, values, isAbsent, isFixed }, { verb, set = {}, dropped = [] }) {
+      const isAmendment = verb === "amend" && !isAbsent;
+      const isDropped = dropped.includes(id);
+      const now = Object.hasOwn(set, id) ? set[id] : "";
+      const setTo = (value) => this.choose({ term: id, value });
+      const unset = isDropped ? "dropped" : "unchanged";
+      const label = field(name, now, setTo, isAmendment ? unset : "not included");
+      label.lastChild.name = `term ${id}`;
+      const onclick = () => this.choose({ term: id, value: "", drop: isAmendment && !isDropped });
+      const words = isDropped ? "Keep" : "Drop";
+      const drop = h("button.btn", { type: "button", name: `drop ${id}`, "aria-label": `${words} ${name}`, onclick }, words);
+      drop.classList.toggle("unused", Boolean(isFixed) || !isAmendment && !now);
+      return row(label, drop, buttons(`value ${id}`, values.slice(0, this.mostValues), [now], setTo));
+    }
+    /** @param {Played["terms"]} terms */
+    newRow(terms) {
+      const enter = (key) => (typed) => {
+        this.added[key] = typed;
+        const { term, value } = this.added;
+        const known = terms.find(({ name }) => name.toLowerCase() === term.toLowerCase());
+        if (term && value) this.choose({ term: known?.id ?? term, value });
+      };
+      return row(
+        field("New term", this.added.term, enter("term"), "name"),
+        field("with the value", this.added.value, enter("value"), "in your own words"),
+        h("span.sub", {}, "Press Enter to add it.")
+      );
+    }
+    /** written empties the row of a new term that is in the file now. */
+    written() {
+      if (this.added.term && this.added.value) this.added = { term: "", value: "" };
+    }
+  };
+
+  // sim/report/page/web/moveform.js
+  var WORDS2 = {
+    propose: { label: "Propose", does: "proposes" },
+    amend: { label: "Amend", does: "amends" },
+    object: { label: "Object", does: "objects to" },
+    veto: { label: "Veto", does: "vetoes" }
+  };
+  function commandOf({ verb, plan, version, set = [], dropped = [], citing = [] }, capital) {
+    const flags = [
+      ...set.map(([term, value]) => ["set", `${term}=${value}`]),
+      ...dropped.map((term) => ["drop", term]),
+      ...citing.map((term) => ["citing", term])
+    ];
+    if (version) flags.push(["version", String(version)]);
+    return { verb, subject: plan, flags: [...flags, ["as", capital]] };
+  }
+  var MoveForm = class {
+    /**
+     * @param {Draft} draft
+     * @param {Run} run
+     * @param {Choices} choices
+     * @param {() => void} onchange
+     */
+    constructor(draft, run, choices, onchange) {
+      this.draft = { set: [], dropped: [], citing: [], ...draft };
+      this.run = run;
+      this.choices = choices;
+      this.onchange = onchange;
+      this.sheet = new TermSheet((setting) => this.setTerm(setting), Infinity);
+    }
+    get label() {
+      return WORDS2[this.draft.verb].label;
+    }
+    /** problem says what keeps the form from being sent, or is "". */
+    get problem() {
+      const { term, value } = this.sheet.added;
+      if (!this.draft.plan) return "Give the plan a name.";
+      return term || value ? "Give the new term both a name and a value, or empty both fields." : "";
+    }
+    /**
+     * given returns the terms before the user's changes: those of the version, or of the scenario's plan.
+     * @returns {string[][]} the id, the name and the value of each
+     */
+    given() {
+      const { verb, plan } = this.draft;
+      if (verb !== "propose") return textOf(this.run, this.draft)?.terms ?? [];
+      const terms = this.choices.plans.find(({ id }) => id === plan)?.terms ?? {};
+      return Object.entries(terms).map(([id, value]) => [id, id, value]);
+    }
+    /** @param {Partial<Draft>} changes */
+    change(changes) {
+      Object.assign(this.draft, changes);
+      setTimeout(this.onchange);
+    }
+    /** @param {string} plan */
+    setPlan(plan) {
+      this.sheet.shown.clear();
+      this.change({ plan });
+    }
+    /** @param {Setting} setting */
+    setTerm({ term, value, drop }) {
+      const before = this.given().find(([id]) => id === term)?.[2];
+      const set = this.draft.set.filter(([id]) => id !== term);
+      const dropped = this.draft.dropped.filter((id) => id !== term);
+      if (value && value !== before) set.push([term, value]);
+      if (drop && before !== void 0) dropped.push(term);
+      this.sheet.written();
+      this.change({ set, dropped });
+    }
+    /** @param {string} name that of the capital */
+    rows(name) {
+      const { verb, plan, version } = this.draft;
+      const heading = h("h2", {}, `${name} ${WORDS2[verb].does} `, version ? `${plan} v${version}` : "a plan");
+      if (verb === "propose") return [heading, this.planRows(), this.termRows()];
+      return [heading, verb === "amend" ? this.termRows() : this.citingRow()];
+    }
+    planRows() {
+      const { plan } = this.draft;
+      const choose = (id) => this.setPlan(id);
+      const unused = this.choices.plans.filter(({ id }) => !this.run.plans.has(id));
+      const offers = unused.map(({ id, title }) => ({ id, name: title || id }));
+      return [
+        h("div.name-of-plan", {}, row(field("Name", plan, choose, "such as truce"))),
+        offers.length > 0 && row("From the scenario:", buttons("plan", offers, [plan], choose))
+      ];
+    }
+    termRows() {
+      const { verb, set, dropped } = this.draft;
+      const given = this.given();
+      const declared = new Map(Object.entries(this.choices.values));
+      const names = new Map(given.map(([id, name]) => [id, name]));
+      const ids = /* @__PURE__ */ new Set([...names.keys(), ...declared.keys(), ...set.map(([id]) => id)]);
+      const terms = [...ids].map((id) => {
+        const values = (declared.get(id) ?? []).map((value) => ({ id: value, name: value }));
+        const isGiven = names.has(id);
+        return { id, name: names.get(id) ?? id, values, isAbsent: !isGiven, isFixed: isGiven && verb === "propose" };
+      });
+      const kept = given.filter(([id]) => !dropped.includes(id)).map(([id, , value]) => [id, value]);
+      return this.sheet.rows({ terms }, { verb, dropped, set: Object.fromEntries([...kept, ...set]) });
+    }
+    citingRow() {
+      const terms = this.given().map(([id, name]) => ({ id, name }));
+      const choose = (citing) => this.change({ citing });
+      return terms.length > 0 && row("citing", toggles(terms, this.draft.citing, choose, "citing"));
+    }
+  };
+
+  // sim/report/page/web/panel.js
+  var NEW_VERSION = 1e3;
+  var Panel = class {
+    /**
+     * @param {RunView} view
+     * @param {Presence} presence
+     * @param {string} again the command that prints a new link
+     */
+    constructor(view2, presence2, again) {
+      const saved = load();
+      this.view = view2;
+      this.presence = presence2;
+      this.again = again;
+      this.capital = view2.run.capitals.find(({ id }) => id === saved.capital)?.id ?? view2.run.capitals[0].id;
+      this.awaited = saved.selected ?? "";
+      this.plan = void 0;
+      this.newVersionTimer = 0;
+      this.drawn = "";
+      this.choices = { plans: [], values: {} };
+      this.move = saved.draft && this.formOf(saved.draft);
+      this.commands = new Commands(saved.entries ?? [], () => this.show());
+      this.form = new StepForm({ commit() {
+      }, showLine() {
+      }, onclose() {
+      } });
+      this.form.open({ name: "Moves and faults", rows: () => this.rows() });
+      this.el = h("aside.panel", { "aria-label": "Controls" }, this.form.el, this.commands.el);
+      presence2.onchange = () => this.show();
+      presence2.holdsReload = () => this.commands.running.size > 0;
+      this.listen();
+      this.loadChoices();
+    }
+    listen() {
+      const { view: view2, form } = this;
+      form.el.addEventListener("keydown", (e) => {
+        if (e.key === "Escape" && this.presence.state !== "past") this.closeMove();
+      });
+      view2.timeline.svg.addEventListener("click", (e) => this.clickName(e), { capture: true });
+      view2.el.addEventListener("click", () => this.show());
+      window.addEventListener("pagehide", () => {
+        form.el.querySelector("input:focus")?.dispatchEvent(new Event("change"));
+        const selected = this.awaited || this.plan?.plan;
+        save({ capital: this.capital, selected, draft: this.move?.draft, entries: this.commands.entries });
+      });
+    }
+    async loadChoices() {
+      try {
+        const response = await fetch("choices");
+        if (!response.ok) throw new Error(await response.text());
+        const { plans, values } = await response.json();
+        Object.assign(this.choices, { plans: plans ?? [], values: values ?? {} });
+        this.move?.sheet.shown.clear();
+        this.draw();
+      } catch (error) {
+        this.form.say(`Cannot load the scenario's plans and values: ${error.message}`, true);
+      }
+    }
+    /**
+     * clickName lets a click on a capital's name in the timeline choose it.
+     * @param {MouseEvent} e
+     */
+    clickName(e) {
+      const { geometry, run, timeline } = this.view;
+      const { left, top } = timeline.svg.getBoundingClientRect();
+      const [x, y] = [e.clientX - left, e.clientY - top];
+      const name = geometry?.names.find(({ box }) => box.left <= x && x < box.right && box.top <= y && y < box.bottom);
+      if (name?.lane.capitals.length !== 1) return;
+      e.stopImmediatePropagation();
+      this.choose(run.capitals[name.lane.capital].id);
+    }
+    /** @param {string} capital */
+    choose(capital) {
+      this.capital = capital;
+      this.show();
+    }
+    /** pinPlan returns the selected plan. Only this page changes that, or a click could go to another plan. */
+    pinPlan() {
+      const { run, columns: [column] } = this.view;
+      const all = run.plansAt(Infinity);
+      const named = (id) => all.find(({ plan: plan2 }) => plan2 === id);
+      const awaited = named(this.awaited);
+      const plan = awaited ?? named(column.pinned) ?? named(this.plan?.plan) ?? all.at(-1);
+      if (awaited) this.awaited = "";
+      if (plan && plan.plan !== column.pinned) {
+        column.chosen = plan.plan;
+        column.redraw();
+      }
+      return plan;
+    }
+    /** show draws the form again only if it would differ, so that the caret stays in a field while the cluster works. */
+    show() {
+      const plan = this.pinPlan();
+      const isNewVersion = plan && plan.plan === this.plan?.plan && plan.version !== this.plan.version;
+      if (isNewVersion) this.holdConsent();
+      this.plan = plan;
+      const { state, isStale } = this.presence;
+      const facts = [state, isStale, plan, this.newVersionTimer, this.node(), [...this.commands.running]];
+      const drawn = JSON.stringify([this.capital, this.view.run.plans.size, facts]);
+      if (drawn !== this.drawn) this.draw();
+      this.drawn = drawn;
+    }
+    /** draw leaves the focus in its part of the form, even if its button is off now. */
+    draw() {
+      const { el } = this.form;
+      const part = document.activeElement?.closest("[data-part]")?.getAttribute("data-part");
+      this.form.show(void 0, this.view.run);
+      if (part && document.activeElement === el) el.querySelector(`[data-part=${part}]`)?.focus({ preventScroll: true });
+    }
+    holdConsent() {
+      clearTimeout(this.newVersionTimer);
+      this.newVersionTimer = window.setTimeout(() => {
+        this.newVersionTimer = 0;
+        this.show();
+      }, NEW_VERSION);
+    }
+    /** node returns what the page knows of the chosen capital's node. */
+    node() {
+      const { run } = this.view;
+      const c = run.capitals.findIndex(({ id }) => id === this.capital);
+      const broken = run.linesAt(Infinity).filter(({ from, to: to2 }) => from === c || to2 === c);
+      const cutTo = broken.filter(({ from, cut }) => cut && from === c).length;
+      return {
+        name: run.name(c),
+        role: run.roleAt(c, run.raftEnd),
+        isDown: run.role[c].at(Infinity)[0] === DOWN,
+        isIsolated: cutTo > 0 && cutTo === run.members(Infinity).length - 1,
+        hasBrokenLinks: broken.length > 0
+      };
+    }
+    rows() {
+      const { state } = this.presence;
+      const off = (why) => [h("h2", {}, "The controls are off"), h("p", {}, why)];
+      if (state === "gone") return [off("For a new link, run this in a terminal:"), commandLine(this.again)];
+      if (state === "past") return off("You are looking at the past. To make a move, click Back to now, or press Esc.");
+      const { capitals } = this.view.run;
+      const { name } = this.node();
+      const choices = buttons("capital", capitals, [this.capital], (id) => this.choose(id));
+      return [
+        h("div.actors", {}, h("h2", {}, "Act as"), row(choices)),
+        h("div.faults", { "data-part": "faults", tabindex: -1 }, this.faultRows()),
+        h("div.moves", { "data-part": "moves", tabindex: -1 }, this.move ? this.formRows(name) : this.moveRows(name))
+      ];
+    }
+    faultRows() {
+      const { name, role, isDown, isIsolated, hasBrokenLinks } = this.node();
+      const fault = (label, applies) => {
+        const command = { verb: label.toLowerCase(), subject: this.capital };
+        const isOn = applies || this.presence.isStale;
+        return this.button("btn", label, isOn, (key) => this.run(key, command));
+      };
+      return [
+        h("h2", {}, `${name}'s node `, h("span.sub", {}, role, isIsolated && " · isolated")),
+        h(
+          "p.opts.even",
+          {},
+          fault("Crash", !isDown),
+          fault("Restart", isDown),
+          fault("Isolate", !isIsolated),
+          fault("Heal", hasBrokenLinks)
+        )
+      ];
+    }
+    /** @param {string} name */
+    moveRows(name) {
+      const { plan } = this;
+      const opener = (look, label, draft) => this.button(look, label, true, () => this.openMove(draft()));
+      const propose = opener(plan ? "link" : "btn.main", "Propose a plan…", () => this.newProposal());
+      if (!plan) return [h("h2", {}, `${name}'s move`), row(propose)];
+      const answer = (verb) => ({ verb, plan: plan.plan, version: plan.version });
+      const consent = commandOf(answer("consent"), this.capital);
+      const others = ["Object", "Veto", "Amend"].map((word) => opener("btn", `${word}…`, () => answer(word.toLowerCase())));
+      const skip = this.button("link", "Skip to the next deadline", true, (key) => this.run(key, { verb: "skip" }));
+      const result = plan.outcome !== "open" && `, ${plan.result}`;
+      return [
+        h("h2", {}, `${name}'s move `, h("span.sub", {}, `on ${plan.title} v${plan.version}`, result)),
+        h("p.opts.even", {}, this.button("btn", "Consent", !this.newVersionTimer, (key) => this.run(key, consent)), others),
+        articlesOf(this.view.run, plan),
+        h("p.opts.apart", {}, propose, skip)
+      ];
+    }
+    /** @param {string} name */
+    formRows(name) {
+      const send = this.button("btn.main", `${this.move.label} as ${name}`, true, (key) => this.sendMove(key));
+      const cancel = this.button("btn.plain", "Cancel", true, () => this.closeMove());
+      return [this.move.rows(name), h("p.opts.apart.send", {}, send, cancel)];
+    }
+    /**
+     * button is off while its own command runs. The others stay on, so a node can be healed while its move waits.
+     * @param {string} look
+     * @param {string} label
+     * @param {boolean} isOn
+     * @param {(key: string) => void} act
+     */
+    button(look, label, isOn, act) {
+      const key = `${label} ${this.capital}`;
+      const onclick = (e) => e.detail < 2 && act(key);
+      const disabled = !isOn || this.commands.running.has(key);
+      return h(`button.${look}`, { type: "button", name: label, disabled, onclick }, label);
+    }
+    /** @returns {Draft} */
+    newProposal() {
+      return { verb: "propose", plan: this.choices.plans.find(({ id }) => !this.view.run.plans.has(id))?.id ?? "" };
+    }
+    /** @param {Draft} draft */
+    formOf(draft) {
+      return new MoveForm(draft, this.view.run, this.choices, () => this.draw());
+    }
+    /** @param {Draft} draft */
+    openMove(draft) {
+      this.move = this.formOf(draft);
+      this.draw();
+      setTimeout(() => {
+        const part = this.form.el.querySelector(".moves");
+        if (part && !part.querySelector("input:focus")) (part.querySelector("input") ?? part).focus();
+      });
+    }
+    closeMove() {
+      this.form.takeTyped();
+      this.form.say("");
+      this.move = void 0;
+      this.draw();
+    }
+    /** @param {string} key */
+    async sendMove(key) {
+      const { move } = this;
+      this.form.say(move.problem, Boolean(move.problem));
+      if (move.problem) return;
+      const { verb, plan } = move.draft;
+      const isRecorded = await this.commands.run(key, commandOf(move.draft, this.capital));
+      if (isRecorded && verb === "propose") this.awaited = plan;
+      if (isRecorded && move === this.move) this.closeMove();
+      this.show();
+      this.presence.reloadIfDue();
+    }
+    /**
+     * @param {string} key
+     * @param {Command} command
+     */
+    async run(key, command) {
+      await this.commands.run(key, command);
+      this.presence.reloadIfDue();
+    }
+  };
+  function load() {
+    try {
+      return JSON.parse(sessionStorage.getItem(location.pathname)) ?? {};
+    } catch {
+      return {};
+    }
+  }
+  function save(saved) {
+    try {
+      sessionStorage.setItem(location.pathname, JSON.stringify(saved));
+    } catch {
+    }
+  }
+
+  // sim/report/page/web/presence.js
+  var NAMES2 = { now: "Live", past: "The past", stopped: "Stopped", gone: "Stopped" };
+  var Presence = class {
+    /**
+     * @param {string} address that of the stream
+     * @param {RunView} view
+     */
+    constructor(address, view2) {
+      this.view = view2;
+      this.state = "now";
+      this.isConnected = true;
+      this.isStale = false;
+      this.holdsReload = () => false;
+      this.onchange = () => {
+      };
+      this.name = h("b", { role: "status" });
+      this.detail = h("span");
+      this.back = h("button.btn.back", { type: "button", hidden: true, onclick: () => this.toNow() }, "Back to now");
+      this.el = h("div.presence", {}, h("span.live-state", {}, this.name, " ", this.detail), this.back);
+      this.follow(address);
+      document.addEventListener("keydown", (e) => this.key(e), { capture: true });
+    }
+    /** @param {string} address */
+    follow(address) {
+      const source = new EventSource(address);
+      source.addEventListener("open", () => this.setConnected(true));
+      source.addEventListener("error", () => this.setConnected(false));
+      source.addEventListener("more", (e) => this.view.append(JSON.parse(e.data)));
+      source.addEventListener("reload", () => {
+        this.isStale = true;
+        this.show();
+        this.reloadIfDue();
+      });
+      window.addEventListener("pagehide", () => source.close());
+      window.addEventListener("pageshow", (e) => e.persisted && location.reload());
+    }
+    reloadIfDue() {
+      if (this.isStale && this.isConnected && !this.holdsReload()) location.reload();
+    }
+    /** @param {boolean} isConnected */
+    setConnected(isConnected) {
+      const { player } = this.view;
+      this.isConnected = isConnected;
+      player.nameOfEnd = isConnected ? "now" : "last seen";
+      player.go(player.place);
+    }
+    /** @param {KeyboardEvent} e */
+    key(e) {
+      const isInDialog = e.target instanceof Element && e.target.closest("dialog");
+      if (e.key === "Escape" && this.state === "past" && !isInDialog) setTimeout(() => this.toNow());
+    }
+    toNow() {
+      const hadFocus = document.activeElement === this.back;
+      this.view.details.close();
+      this.view.seek(0, Infinity);
+      if (hadFocus) this.view.player.slider.focus();
+    }
+    /** @returns {State} */
+    currentState() {
+      const { player, run } = this.view;
+      if (!this.isConnected) return "gone";
+      if (player.place < player.last) return "past";
+      const isKnownDown = (c) => run.role[c].times.length > 0 && run.role[c].at(Infinity)[0] === DOWN;
+      return run.members(Infinity).every(isKnownDown) ? "stopped" : "now";
+    }
+    detailOfState() {
+      const { player, run } = this.view;
+      if (this.state === "gone") return `or no longer reachable. Nothing after ${clock(run.end, run)} is shown.`;
+      if (this.state !== "past") return "";
+      const later = player.last - player.place - 1;
+      return `${player.places[player.place].hour} · ${later ? count(later, "later event") : "no later events"}`;
+    }
+    show() {
+      this.state = this.currentState();
+      document.body.dataset.live = this.state;
+      setText(this.name, NAMES2[this.state]);
+      setText(this.detail, this.detailOfState());
+      this.back.hidden = this.state !== "past";
+      this.onchange();
+    }
+  };
 
   // sim/report/page/web/main.js
   var NO_MACHINES = "?no-machines";
@@ -7068,24 +7847,39 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   var noMachines = location.search === NO_MACHINES;
   var about = (run) => film.live || noMachines || run.political ? "" : [run.id !== run.title && run.id, `seed ${run.seed}`].filter(Boolean).join(" · ");
   var main = h("main");
-  document.body.append(h(
+  var bar = h(
     "header.bar",
     {},
     h("span.brand", {}, "Parley"),
     h("b.title", {}, [...new Set(film.runs.map((run) => run.title))].join(" | ")),
-    h("span.sub", {}, film.runs.map(about).filter(Boolean).join("  |  ")),
-    film.live && follow(film.live, (parts) => view.append(parts))
-  ), main);
+    h("span.sub", {}, film.runs.map(about).filter(Boolean).join("  |  "))
+  );
+  var hasPanel = Boolean(film.controls) && !noMachines;
+  document.body.append(bar, main);
+  document.body.classList.toggle("with-panel", hasPanel);
   var opened;
+  var presence;
   var view = new RunView(main, film, {
     noMachines,
     noticeOf: film.live ? (run) => new Trouble(run) : void 0,
-    onshow: (item) => opened?.player.remember(item ? `#at=${item}` : "")
+    onshow: (item) => {
+      opened?.player.remember(item ? `#at=${item}` : "");
+      presence?.show();
+    }
   });
   opened = view;
+  if (film.live) {
+    presence = new Presence(film.live, view);
+    const trouble = view.columns[0].notice;
+    if (trouble) bar.append(trouble.el);
+    bar.append(presence.el);
+    if (hasPanel) main.after(new Panel(view, presence, film.controls.again).el);
+    presence.show();
+  }
   view.open(location.hash.slice(1) || film.at || "");
   window.addEventListener("hashchange", () => view.open(location.hash.slice(1)));
   document.addEventListener("keydown", (e) => {
+    if (e.target.closest(".panel")) return;
     const hasModifier = e.ctrlKey || e.metaKey || e.altKey;
     if (view.key(e) || hasModifier || e.key.toLowerCase() !== "h" || e.target.closest("select") || location.protocol === "about:") return;
     location.search = noMachines ? "" : NO_MACHINES;
