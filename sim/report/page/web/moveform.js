@@ -59,7 +59,7 @@ export class MoveForm {
     this.run = run;
     this.choices = choices;
     this.onchange = onchange;
-    this.sheet = new TermSheet((setting) => this.setTerm(setting), Infinity);
+    this.sheet = new TermSheet((setting) => this.setTerm(setting), true);
   }
 
   get label() {

@@ -6398,11 +6398,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     const [nearest] = targets.filter((one) => one.isMark && distance2(one) < NEAR).sort((a, b) => distance2(a) - distance2(b));
     return nearest ?? targets.find(({ box }) => box.left - 2 <= x && x <= box.right + 4 && box.top <= y && y <= box.bottom);
   }
-  function drawButtons(el, run, targets, select) {
+  function drawButtons(el, run, targets, select2) {
     targets.forEach((target, i) => {
       const button = el.children[i] ?? el.appendChild(h("button.selects", { type: "button" }));
       button.setAttribute("aria-label", `${when(target.at, run)}: ${target.rows[0].text}`);
-      button.onclick = () => select(target);
+      button.onclick = () => select2(target);
       place(button, target.box);
     });
     for (const button of [...el.children].slice(targets.length)) button.remove();
@@ -7095,6 +7095,14 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     const toggled = (id) => pressed.includes(id) ? pressed.filter((one) => one !== id) : [...pressed, id];
     return buttons(group, options, pressed, (id) => choose(toggled(id)));
   }
+  function select(name, options, chosen, choose) {
+    const el = h(
+      "select",
+      { name, "aria-label": name, onchange: () => choose(el.value) },
+      options.map((one) => h("option", { value: one.id, selected: one.id === chosen }, one.name))
+    );
+    return el;
+  }
   function field(name, value, enter, placeholder = "") {
     return h("label", {}, `${name} `, textInput(name, value, enter, placeholder));
   }
@@ -7338,10 +7346,10 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   var TermSheet = class {
     /**
      * @param {(setting: Setting) => void} choose
-     * @param {number} [mostValues] how many values of a term get a button
+     * @param {boolean} [offersAll] a term with too many values for buttons gets a list
      */
-    constructor(choose, mostValues = MOST_VALUES) {
-      this.mostValues = mostValues;
+    constructor(choose, offersAll = false) {
+      this.offersAll = offersAll;
       this.choose = choose;
       this.shown = /* @__PURE__ */ new Map();
       this.added = { term: "", value: "" };
@@ -7373,7 +7381,10 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const words = isDropped ? "Keep" : "Drop";
       const drop = h("button.btn", { type: "button", name: `drop ${id}`, "aria-label": `${words} ${name}`, onclick }, words);
       drop.classList.toggle("unused", Boolean(isFixed) || !isAmendment && !now);
-      return row(label, drop, buttons(`value ${id}`, values.slice(0, this.mostValues), [now], setTo));
+      if (this.offersAll && values.length > MOST_VALUES) {
+        return row(label, drop, select(`Values of ${name}`, [{ id: "", name: "Choose a value" }, ...values], now, setTo));
+      }
+      return row(label, drop, buttons(`value ${id}`, values.slice(0, MOST_VALUES), [now], setTo));
     }
     /** @param {Played["terms"]} terms */
     newRow(terms) {
@@ -7423,7 +7434,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.run = run;
       this.choices = choices;
       this.onchange = onchange;
-      this.sheet = new TermSheet((setting) => this.setTerm(setting), Infinity);
+      this.sheet = new TermSheet((setting) => this.setTerm(setting), true);
     }
     get label() {
       return WORDS2[this.draft.verb].label;
