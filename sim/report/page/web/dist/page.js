@@ -7723,11 +7723,10 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     /** @param {Draft} draft */
     openMove(draft) {
       this.move = this.formOf(draft);
+      this.form.isPressed = false;
       this.draw();
-      setTimeout(() => {
-        const part = this.form.el.querySelector(".moves");
-        if (part && !part.querySelector("input:focus")) (part.querySelector("input") ?? part).focus();
-      });
+      const part = this.form.el.querySelector(".moves");
+      (part.querySelector("input") ?? part).focus();
     }
     closeMove() {
       this.form.takeTyped();
