@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"reflect"
@@ -97,13 +98,25 @@ func movesIn(t *testing.T, folder string) (moves []terms.Move, events []terms.Ev
 	return moves, events
 }
 
+const twoOffers = `format: 2
+capitals: [north, south, isle]
+procedure: {members: [north, south, isle], rule: unanimous, window: 5d}
+plans: {truce: {terms: {zone: wide}}, fallback: {terms: {zone: narrow}}}
+`
+
 func TestAClickIsTheCommandThatThePageShows(t *testing.T) {
 	skipIfShort(t)
 	if runtime.GOOS == "windows" {
 		t.Skip("NOT RUN: needs sh")
 	}
 	const odd = `-h <img src=x> it's  $HOME --as south`
-	clicked, file := harness.NewLocalCluster(t, "north", "south", "isle")
+	dir := t.TempDir()
+	file := filepath.Join(dir, "talks.yaml")
+	if err := os.WriteFile(file, []byte(twoOffers), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	clicked := harness.LocalCluster{T: t, Folder: filepath.Join(dir, "clicked")}
+	typed := harness.LocalCluster{T: t, Folder: filepath.Join(dir, "typed")}
 	p := openPanel(t, "--data", clicked.Folder, file)
 
 	p.press("Isle", "Propose a plan…")
@@ -113,7 +126,7 @@ func TestAClickIsTheCommandThatThePageShows(t *testing.T) {
 	p.run("South", "Veto…", "zone", "Veto as South")
 	p.run("North", "Crash")
 	p.awaitText(".bar .trouble", "North's node is down.")
-	p.press("Isle", "Amend…", "narrow") // a declared value
+	p.press("Isle", "Amend…", "narrow") // a value on offer
 	p.fill("New term", "note")
 	p.fill("with the value", odd)
 	p.run("Amend as Isle")
@@ -136,7 +149,8 @@ func TestAClickIsTheCommandThatThePageShows(t *testing.T) {
 		t.Fatalf("the page shows %d commands, want 9: %q", len(lines), lines)
 	}
 	lines[7] += " &" // the move waits for the heal
-	typed := harness.UpDetached(t, "north", "south", "isle")
+	t.Cleanup(func() { _ = harness.ParleyCommand(t, ".", "down", "--data", typed.Folder).Run() })
+	harness.RunParley(t, 0, "up", file, "--data", typed.Folder, "--detach")
 	script := strings.ReplaceAll(strings.Join(lines, "\n"), clicked.Folder, typed.Folder) + "\nwait $!"
 	if out, err := exec.CommandContext(t.Context(), "sh", "-ec", script).CombinedOutput(); err != nil {
 		t.Fatalf("%s\n%v\n%s", script, err, out)
@@ -165,9 +179,8 @@ func TestMovesFromATerminalDoNotRedirectAClick(t *testing.T) {
 	p.awaitText(".commands .failed code", "--version 1")
 	p.press("Cancel", "Consent")
 	p.awaitText(".commands details", "RECORDED")
-	for _, want := range []string{"parley consent", "truce", "--version 2"} {
-		harness.WantText(t, browser.Eval[string](p.Tab, `document.querySelector(".commands code").textContent`), want)
-	}
+	last := browser.Eval[string](p.Tab, `document.querySelector(".commands code").textContent`)
+	harness.WantText(t, last, "parley consent truce --version 2 --as north")
 
 	browser.Eval[bool](p.Tab, `document.activeElement.blur(), true`)
 	p.keys(kb.Home)
