@@ -19,7 +19,6 @@ import (
 	bolterrors "go.etcd.io/bbolt/errors"
 	"go.uber.org/zap"
 
-	"github.com/parley-sim/parley/node/hlog"
 	"github.com/parley-sim/parley/node/internal/system"
 	"github.com/parley-sim/parley/node/storage"
 )
@@ -59,7 +58,7 @@ func OpenWithout(dir string, logger *zap.Logger, foreign Foreign) (storage.Store
 	return s, nil
 }
 
-// Inspect is like Open, but changes no data. The folder must have a data file or snapshots, and the
+// Inspect is like Open, but writes nothing. The folder must have a data file or snapshots, and the
 // stores must only be read.
 func Inspect(dir string) (storage.Stores, error) { return InspectWithout(dir, nil) }
 
@@ -76,15 +75,15 @@ func InspectWithout(dir string, foreign Foreign) (storage.Stores, error) {
 
 func open(dir string, logger *zap.Logger, foreign Foreign, readOnly bool) (s storage.Stores, err error) {
 	snapshotFolder := filepath.Join(dir, snapshotsFolder)
-	for _, d := range []string{dir, snapshotFolder} { // Raft would create the second folder with mode 0755
-		if err := os.MkdirAll(d, 0o700); err != nil {
+	if !readOnly {
+		if err := os.MkdirAll(snapshotFolder, 0o700); err != nil { // Raft would create it with mode 0755
 			return s, err
 		}
 	}
 	path := filepath.Join(dir, dataFile)
 	if err := checkNotMissing(dir); readOnly && errors.Is(err, ErrDamaged) {
 		s = storage.Memory()
-		s.Snapshots, err = raft.NewFileSnapshotStoreWithLogger(dir, snapshotsRetained, hlog.New(logger))
+		s.Snapshots, err = openSnapshots(dir, logger, readOnly)
 		return s, err
 	} else if err != nil {
 		return s, fmt.Errorf("%s: %w", path, err)
@@ -103,7 +102,7 @@ func open(dir string, logger *zap.Logger, foreign Foreign, readOnly bool) (s sto
 			return s, err
 		}
 	}
-	snapshots, err := raft.NewFileSnapshotStoreWithLogger(dir, snapshotsRetained, hlog.New(logger).Named("snapshots"))
+	snapshots, err := openSnapshots(dir, logger, readOnly)
 	if err != nil {
 		return s, err
 	}
