@@ -6,9 +6,9 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
-	"strconv"
 	"strings"
 
+	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/record"
@@ -18,14 +18,13 @@ import (
 // storedReader returns a client that reads a stored record, so that the same code prints running and stopped clusters.
 func storedReader(b *record.Backup, capital string) *api.Client {
 	info := api.ReadInfo{Capital: capital, Consistency: "local", AppliedIndex: b.Info.Index, Sequence: b.Info.Sequence, Now: b.Info.Now}
-	return api.NewClient(&http.Client{Transport: &storedTransport{info, b.State, b.Entries()}}, "file://")
+	return api.NewClient(&http.Client{Transport: &storedTransport{info, b.State}}, "file://")
 }
 
-// storedTransport answers the requests of record, plan and plans from memory.
+// storedTransport answers the requests of record, plan and plans from memory, except those of [Session.pageFrom].
 type storedTransport struct {
-	info    api.ReadInfo
-	state   *terms.State
-	entries []terms.Entry
+	info  api.ReadInfo
+	state *terms.State
 }
 
 func (t *storedTransport) RoundTrip(q *http.Request) (*http.Response, error) {
@@ -46,9 +45,6 @@ func (t *storedTransport) answer(q *http.Request) any {
 		return api.CharterAnswer{ReadInfo: t.info, Charter: t.state.Charter()}
 	case "/v1/state":
 		return api.State{ReadInfo: t.info, Plans: t.state.Plans(), Pledges: t.state.Pledges()}
-	case "/v1/record":
-		from, _ := strconv.ParseUint(q.URL.Query().Get("from"), 10, 64) // the client sends a number from 1
-		return t.page(from)
 	}
 	if plan, found := t.state.Plan(strings.TrimPrefix(q.URL.Path, "/v1/plans/")); found {
 		return api.PlanAnswer{ReadInfo: t.info, Plan: plan, Draft: t.state.Draft(plan.ID)}
@@ -56,18 +52,18 @@ func (t *storedTransport) answer(q *http.Request) any {
 	return nil
 }
 
-func (t *storedTransport) page(from uint64) api.Page {
-	const size = 100 // the client limits the size of an answer
-	rest := t.entries[min(from-1, uint64(len(t.entries))):]
-	if len(rest) > size {
-		return api.Page{ReadInfo: t.info, Entries: rest[:size], Next: from + size}
+// pageFrom reads moves of the record, from a number on. A stored record is not sent through JSON, which would be slow.
+func (s *Session) pageFrom(ctx context.Context, from uint64, consistency node.Consistency) (api.Page, error) {
+	if s.fromDisk == nil {
+		return s.Reader.Record(ctx, from, 0, consistency)
 	}
-	return api.Page{ReadInfo: t.info, Entries: rest}
+	entries := s.fromDisk.Entries()
+	return api.Page{Entries: entries[min(from-1, uint64(len(entries))):]}, ctx.Err()
 }
 
 // Network finds out who reaches whom. It is empty when reading from disk, because a stopped cluster is not a fault.
 func (s *Session) Network(ctx context.Context) *host.Network {
-	if s.fromDisk {
+	if s.fromDisk != nil {
 		return &host.Network{}
 	}
 	return s.Client.Network(ctx)

@@ -5,6 +5,8 @@ package cluster
 import (
 	"encoding/json"
 	"fmt"
+	"os"
+	"os/exec"
 	"regexp"
 	"strings"
 	"sync"
@@ -98,6 +100,33 @@ func BenchmarkLog(b *testing.B) {
 	b.ReportMetric(took[0].Seconds()*1000/float64(b.N), "ms-with-100")
 	b.ReportMetric(took[1].Seconds()*1000/float64(b.N), "ms-with-100000")
 	b.ReportMetric(float64(took[1])/float64(took[0]), "x")
+}
+
+// BenchmarkStoppedPlan measures the processor time of parley plan --local on a stopped cluster with 20,000 moves.
+// If PARLEY_BASELINE is the path of another parley, it runs the two in turn, and reports the ratio.
+func BenchmarkStoppedPlan(b *testing.B) {
+	m := clusterWithMoves(b, 20_000)
+	m.Want(0, "propose truce --as north")
+	harness.RunParley(b, 0, "down", "--data", m.Folder)
+	seconds := func(cmd *exec.Cmd) float64 {
+		if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), "truce v1") {
+			b.Fatalf("%v: %s", err, out)
+		}
+		return (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds()
+	}
+	args := []string{"plan", "truce", "--local", "--data", m.Folder}
+	var own, baseline float64
+	for b.Loop() {
+		own += seconds(harness.ParleyCommand(b, ".", args...))
+		if program := os.Getenv("PARLEY_BASELINE"); program != "" {
+			baseline += seconds(exec.Command(program, args...))
+		}
+	}
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(own/float64(b.N), "cpu-s")
+	if baseline > 0 {
+		b.ReportMetric(own/baseline, "of-baseline")
+	}
 }
 
 // BenchmarkLogOfAFile runs parley run and parley log in turn.
