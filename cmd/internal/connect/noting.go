@@ -67,12 +67,27 @@ func addNote(e *console.Env, config *host.Config, n *notes.Note) {
 
 // NoteFault ends the note of a fault with the network that it has left.
 func NoteFault(e *console.Env, s *Session, n *notes.Note, f *scenarios.Fault, after *host.Network) {
+	if f = withoutIdleCrashes(*f, n.Down); f == nil {
+		return
+	}
 	n.Fault, n.Down = f, after.Down
 	if len(after.Running) == 0 { // then nobody has said who the members are
 		n.Down = console.NamesOf(s.Peers, func(p host.Peer) string { return p.Capital })
 	}
 	n.NoQuorum = console.Those(after.Running, func(id string) bool { return !after.CanRecord(id) })
 	addNote(e, s.Config, n)
+}
+
+// withoutIdleCrashes leaves the nodes that were down already out of a crash. It returns nil if none remains.
+func withoutIdleCrashes(f scenarios.Fault, down []string) *scenarios.Fault {
+	if f.Kind != scenarios.FaultCrash {
+		return &f
+	}
+	f.Capitals = console.Those(f.Capitals, func(id string) bool { return !slices.Contains(down, id) })
+	if len(f.Capitals) == 0 {
+		return nil
+	}
+	return &f
 }
 
 // NoteLost notes a move that is not known to be recorded.
@@ -121,7 +136,12 @@ func (s *Session) lostMoves(ctx context.Context, plans []terms.PlanView) map[str
 	lost := map[string][]*terms.Move{}
 	for _, n := range notes.Place(all, entries) {
 		outdates := func(x terms.Entry) bool { return replaces(&x, n.Move) }
-		if isOnPlans(n) && n.Length <= uint64(len(entries)) && !slices.ContainsFunc(entries[n.Length:], outdates) {
+		isOwnVote := func(m *terms.Move) bool { return m.Capital == n.Move.Capital && m.IsAnswer() }
+		switch {
+		case !isOnPlans(n) || n.Length > uint64(len(entries)):
+		case n.IsRepeat: // the capital's last word is the vote that counts
+			lost[n.Move.Plan] = slices.DeleteFunc(lost[n.Move.Plan], isOwnVote)
+		case !slices.ContainsFunc(entries[n.Length:], outdates):
 			lost[n.Move.Plan] = append(lost[n.Move.Plan], n.Move)
 		}
 	}

@@ -1,9 +1,11 @@
 package connect
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 )
 
 func TestWhatANewTextReplaces(t *testing.T) {
@@ -25,5 +27,15 @@ func TestWhatANewTextReplaces(t *testing.T) {
 		if got := replaces(amended, lost); got != c.want {
 			t.Errorf("%s by %s is replaced: %t, want %t", c.verb, c.capital, got, c.want)
 		}
+	}
+}
+
+func TestANodeThatIsDownDoesNotCrash(t *testing.T) {
+	crash := scenarios.Fault{Kind: scenarios.FaultCrash, Capitals: []string{"north", "south"}}
+	if got := withoutIdleCrashes(crash, []string{"north"}); !slices.Equal(got.Capitals, []string{"south"}) {
+		t.Errorf("got a crash of %v, want only south", got.Capitals)
+	}
+	if got := withoutIdleCrashes(crash, crash.Capitals); got != nil {
+		t.Errorf("got %+v on a stopped cluster", got)
 	}
 }

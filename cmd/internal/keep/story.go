@@ -31,11 +31,18 @@ type story struct {
 	crashed  []string
 	expelled map[string]bool // a script has no expulsions, so it would accept their moves
 	refused  []*terms.Move   // without an entry; the simulator would accept them
+	stopped  []*terms.Move   // they failed because nodes were stopped, which is no fault
+	hasLost  map[seat]bool   // the capital's last vote on the plan was lost
+	nodes    int
 }
+
+// seat is a capital in the vote on a plan.
+type seat struct{ plan, capital string }
 
 // storyOf takes notes that [notes.Place] has returned.
 func storyOf(record []terms.Entry, noted []notes.Note) *story {
-	s := &story{lags: map[string]terms.Duration{}, expelled: map[string]bool{}}
+	s := &story{lags: map[string]terms.Duration{}, expelled: map[string]bool{}, hasLost: map[seat]bool{}}
+	s.nodes = len(record[0].Move.Charter.Capitals)
 	for i := range record {
 		for ; len(noted) > 0 && noted[0].Length <= uint64(i); noted = noted[1:] {
 			s.takeNote(&noted[0], min(noted[0].Time, record[i].Move.Time))
@@ -70,6 +77,9 @@ func (s *story) takeEntry(e *terms.Entry) {
 		return
 	}
 	s.add(act{at: m.Time, move: m, entry: e, isLeftOut: s.expelled[m.Capital]})
+	if m.IsAnswer() && !e.Result.Refused {
+		delete(s.hasLost, seat{m.Plan, m.Capital})
+	}
 	for _, event := range e.Result.Events {
 		if event.Kind == terms.EventExpelled || event.Kind == terms.EventAdmitted {
 			s.expelled[event.Capitals[0]] = event.Kind == terms.EventExpelled
@@ -87,16 +97,39 @@ func (s *story) takeNote(n *notes.Note, at terms.Instant) {
 		s.refused = append(s.refused, n.Move)
 		return
 	}
-	// Of a node that was stopped otherwise than by parley crash, only this moment is known.
-	stopped := slices.DeleteFunc(slices.Clone(n.Down), func(id string) bool { return slices.Contains(s.crashed, id) })
-	if len(stopped) > 0 {
-		s.addFault(&scenarios.Fault{Kind: scenarios.FaultCrash, Capitals: stopped}, at)
+	voter := seat{n.Move.Plan, n.Move.Capital}
+	if n.IsRepeat && !s.hasLost[voter] { // otherwise it takes the lost vote back, which matters in a run without faults
+		return
+	}
+	killed := slices.DeleteFunc(slices.Clone(n.Down), func(id string) bool {
+		return slices.Contains(s.crashed, id) || slices.Contains(n.Stopped, id)
+	})
+	if s.isDueToStop(n, slices.Concat(s.crashed, killed)) {
+		s.stopped = append(s.stopped, n.Move)
+		return
+	}
+	if n.Move.IsAnswer() {
+		s.hasLost[voter] = !n.IsRepeat
+	}
+	// Of a node that has ended otherwise than by parley crash, only this moment is known.
+	if len(killed) > 0 {
+		s.addFault(&scenarios.Fault{Kind: scenarios.FaultCrash, Capitals: killed}, at)
 	}
 	s.add(act{at: at, move: n.Move})
 	s.lostAt = s.earliest
-	if len(stopped) > 0 {
-		s.addFault(&scenarios.Fault{Kind: scenarios.FaultRestart, Capitals: stopped}, at)
+	if len(killed) > 0 {
+		s.addFault(&scenarios.Fault{Kind: scenarios.FaultRestart, Capitals: killed}, at)
 	}
+}
+
+// isDueToStop reports whether the stopped nodes explain why a move has failed, and the crashed ones do not.
+func (s *story) isDueToStop(n *notes.Note, crashed []string) bool {
+	if slices.Contains(crashed, n.Move.Capital) {
+		return false
+	}
+	endsQuorum := func(down []string) bool { return 2*len(down) >= s.nodes }
+	lacksStopped := len(n.Stopped) > 0 && endsQuorum(n.Down) && !endsQuorum(crashed)
+	return slices.Contains(n.Stopped, n.Move.Capital) || lacksStopped
 }
 
 func (s *story) addFault(f *scenarios.Fault, at terms.Instant) {

@@ -23,6 +23,8 @@ type Typed struct {
 	LeftOutFaults []*scenarios.Fault // wholly or in part, since they name a capital that was admitted later
 	Renamed       []Renamed
 
+	stopped []*terms.Move // left out, since they failed only because nodes were stopped
+
 	acts  []act
 	end   terms.Instant
 	file  *scenarios.Scenario // with the charter and the plans
@@ -54,7 +56,7 @@ func Cluster(record []terms.Entry, noted []notes.Note, written []scenarios.Plan)
 	for i, a := range s.acts {
 		s.acts[i].isLeftOut = a.isLeftOut || charter.Rules().HasOpenAgenda() && a.isRefusedByAgenda()
 	}
-	t := &Typed{LeftOut: s.refused, end: s.end, state: state, file: plansOf(s.acts, charter, written)}
+	t := &Typed{LeftOut: s.refused, stopped: s.stopped, end: s.end, state: state, file: plansOf(s.acts, charter, written)}
 	t.noteEnds(tries, declare(t.file, s.acts))
 	reader := scenarios.NewWords(&t.file.Charter, t.file.Plans, incidentsIn(s.acts)...)
 	for _, a := range s.acts {
@@ -218,9 +220,14 @@ func (t *Typed) Noun(m *terms.Move) string { return report.Noun(t.state.Charter(
 
 // Omissions names the moves and faults that the file leaves out.
 func (t *Typed) Omissions() (all []string) {
+	nouns := func(moves []*terms.Move) string {
+		return console.And(slices.Compact(slices.Sorted(slices.Values(console.NamesOf(moves, t.Noun)))))
+	}
 	if len(t.LeftOut) > 0 {
-		nouns := slices.Compact(slices.Sorted(slices.Values(console.NamesOf(t.LeftOut, t.Noun))))
-		all = append(all, "Omitted moves (refused, or not supported in scripts): "+console.And(nouns)+".")
+		all = append(all, "Omitted moves (refused, or not supported in scripts): "+nouns(t.LeftOut)+".")
+	}
+	if len(t.stopped) > 0 {
+		all = append(all, "Omitted moves (entered while nodes were stopped): "+nouns(t.stopped)+".")
 	}
 	if len(t.LeftOutFaults) > 0 {
 		faults := console.NamesOf(t.LeftOutFaults, func(f *scenarios.Fault) string { return "{" + Fault(f) + "}" })

@@ -42,6 +42,10 @@ type Note struct {
 	Ended    terms.Instant `json:"ended,omitzero"`
 	Down     []string      `json:"down,omitempty"`
 	NoQuorum []string      `json:"no_quorum,omitempty"` // the nodes that ran, but could not record
+
+	// Place derives these. They are not stored.
+	Stopped  []string `json:"-"` // those of Down that have not run since the whole cluster was stopped
+	IsRepeat bool     `json:"-"` // the move is a vote that counted already, so its failure has lost nothing
 }
 
 // IsRefused reports whether the note's move was refused, as opposed to lost through a failure.

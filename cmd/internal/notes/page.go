@@ -17,7 +17,8 @@ func ForPage(folder string) func(record []terms.Entry) []page.Note {
 			all, _ = Read(folder) // what is missing, the page may still see by itself
 		}
 		for _, n := range Place(all, record) {
-			if n.Length <= uint64(len(record)) && !n.IsRefused() { // the page shows a noted move as lost
+			isNoLoss := n.IsRefused() || n.IsRepeat // the page shows a noted move as lost
+			if n.Length <= uint64(len(record)) && !isNoLoss {
 				shown = append(shown, page.Note{After: int(n.Length), At: n.Time, Ended: n.Ended,
 					Fault: n.Fault, Move: n.Move, Down: n.Down, NoQuorum: n.NoQuorum})
 			}

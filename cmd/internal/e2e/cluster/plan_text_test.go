@@ -53,3 +53,17 @@ plans: {truce: {procedure: long}, pause: {procedure: brief}}
 	m.Want(0, "crash moscow")
 	wantNote("plan pause", "Moscow none its node is not responding")
 }
+
+func TestAFailedRepeatOfAVoteChangesNothing(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m := harness.UpDetached(t, "north", "south", "isle")
+	m.Want(0, "propose truce --as north")
+	m.Want(0, "consent truce --as south")
+	m.Want(0, "isolate south")
+	m.Want(3, "consent truce --as south --wait 300ms")
+	m.Want(0, "heal")
+	if plan := m.Want(0, "plan truce"); strings.Contains(plan, "not recorded") || strings.Contains(plan, "retry") {
+		t.Errorf("a vote that counts is shown as lost: %s", plan)
+	}
+}

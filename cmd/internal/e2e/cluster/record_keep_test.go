@@ -50,7 +50,8 @@ func TestTheLostVetoIsKept(t *testing.T) {
 	want(2, "record --keep typed.yaml", "already exists")
 	want(3, "object truce --as moscow --wait 2s", "NOT RECORDED", "The vote on truce has closed")
 	want(0, "down")
-	want(0, "record --keep stopped.yaml", "3 moves and 1 fault")
+	want(3, "abstain truce --as kyiv")
+	want(0, "record --keep stopped.yaml", "3 moves and 1 fault", "entered while nodes were stopped")
 	want(0, "record before --keep backup.yaml", "1 move and 0 faults", "backups contain only committed moves")
 	for _, command := range []string{"why", "view --no-open", "import"} {
 		want(2, command+" before", "is a backup", inputs.KeepCommand+" before")
