@@ -19,6 +19,7 @@ type openVote struct {
 
 	awaited []string // the voters at the talks whose vote does not count yet
 	away    []string // the other voters without a vote
+	missed  []string // the expelled voters without whom this stage or a later one cannot pass
 
 	waitsForAll bool
 	hasEnough   bool // it would pass if it closed now
@@ -40,11 +41,28 @@ func (w Words) openVoteOf(p *account.Plan) *openVote {
 	away := account.Who(p.Present().Answers, isAway)
 	return &openVote{
 		PlanView: v, callers: procedure.Callers, ballot: ballot,
-		awaited: without(v.Tally.Absent, away), away: away,
+		awaited: without(v.Tally.Absent, away), away: away, missed: w.missedVoters(procedure, v),
 		waitsForAll: slices.ContainsFunc(procedure.Stages, waitsForAll),
 		hasEnough:   wins(ballot, &v.Tally),
 		isBlocked:   v.Verdict == terms.Lost.String(),
 	}
+}
+
+// missedVoters returns the expelled voters of the remaining stages that cannot pass even if all others consent.
+func (w Words) missedVoters(procedure *terms.Procedure, v *terms.PlanView) (missed []string) {
+	present := slices.IndexFunc(procedure.Stages, func(s terms.Stage) bool { return s.Name == v.Stage })
+	for _, stage := range procedure.Stages[present:] {
+		ballot := w.ballot(procedure, stage.Name, v.Terms)
+		if ballot == nil {
+			continue
+		}
+		voters := each(ballot.Voters(), func(x terms.Voter) string { return x.ID })
+		remaining := slices.DeleteFunc(slices.Clone(voters), w.book.IsExpelled)
+		if gone := without(voters, remaining); len(gone) > 0 && !wins(ballot, &terms.Tally{Consent: remaining}) {
+			missed = append(without(missed, gone), gone...)
+		}
+	}
+	return missed
 }
 
 // WaitDespiteConsents says why a vote that has enough consents is still open. For other plans it returns nothing.
@@ -67,6 +85,9 @@ func (w Words) waitLines(p *account.Plan, failed []string) []Line {
 	if o.waitsForAll && o.hasEnough {
 		ends = []string{"when all have voted"}
 	}
+	if len(o.missed) > 0 {
+		ends = nil
+	}
 	if o.Closes != 0 {
 		ends = append(ends, "at the deadline")
 	}
@@ -86,6 +107,8 @@ func (w Words) waitsFor(o *openVote) string {
 		waiting = "The plan has enough consents so far, but the vote is waiting for "
 	}
 	switch {
+	case len(o.missed) > 0:
+		return "The plan can no longer pass, because " + w.Amid(o.missed) + " " + w.are(o.missed) + " expelled."
 	case o.isBlocked:
 		return blocked + only(o.waitsForAll && len(o.awaited) > 0, " The vote is also waiting for "+who+".")
 	case len(o.awaited) == 0:

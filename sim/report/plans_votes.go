@@ -141,6 +141,9 @@ func (w Words) voteNotes(p *account.Plan, a *account.Answer) (notes []string) {
 		notes = append(notes, "consents only if "+w.Conditional(conditional[i]))
 	}
 	switch {
+	case isEndedBy(*a, terms.VerbExpel):
+		notes = append(notes, expelled.noun+", which cancelled "+w.endedAnswer(a.Ended, v),
+			only(a.Away != account.Expelled, "admitted again"))
 	case a.Away == account.Expelled:
 		notes = append(notes, expelled.noun)
 	case isEndedBy(*a, terms.VerbLeave):

@@ -127,7 +127,11 @@ func (t *teller) moveRow(e *terms.Entry, fate *sim.Fate) rows.Row {
 	}
 	events = slices.DeleteFunc(slices.Clone(events), isOwnCondition)
 	row.Fate = t.fateOfCounted(m, events)
-	row.Effects = slices.Concat(t.endedAnswers(m), t.withoutWeight(m, tally, events), t.effects(events, m),
+	endedFirst, endedLast := t.endedAnswers(m), []rows.Effect(nil)
+	if m.Verb == terms.VerbExpel { // the expulsion is one of the events, and precedes what it causes
+		endedFirst, endedLast = nil, endedFirst
+	}
+	row.Effects = slices.Concat(endedFirst, t.withoutWeight(m, tally, events), t.effects(events, m), endedLast,
 		t.staysOpen(m.Plan, tally))
 	return row
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
 )
 
@@ -31,6 +32,52 @@ func TestOnlyANewPartyJoinsLater(t *testing.T) {
 	for _, got := range []string{table, story(t, run, report.Options{})} {
 		if strings.Count(got, " join") != 1 || !strings.Contains(got, "South joins") {
 			t.Errorf("want only South to join later:\n%s", got)
+		}
+	}
+}
+
+// afterExpulsion returns the record and the plan after South has consented and has been expelled.
+func afterExpulsion(t *testing.T, procedure string) (record, plan string) {
+	file := scriptedFile(procedure, "at: 1d, consent: truce, by: south", "")
+	s := playWritten(t, strings.Replace(file, "south, isle]", "south, isle, lake]", 1), false).Scenario
+	var rows, votes strings.Builder
+	state, words := terms.New(terms.Options{NoHashes: true}), report.WordsForCommands(&s.Charter)
+	write := report.RecordWriter(&rows, &s.Charter, report.Options{})
+	for _, m := range []terms.Move{
+		{Verb: terms.VerbCharter, Charter: &s.Charter},
+		{Capital: "isle", Number: 1, Verb: terms.VerbPropose, Plan: "truce", Draft: &s.Plans[0].Draft},
+		{Capital: "south", Number: 1, Verb: terms.VerbConsent, Plan: "truce", Version: 1},
+		{Capital: "isle", Number: 2, Verb: terms.VerbExpel, Against: "south"},
+		{Capital: "north", Number: 1, Verb: terms.VerbExpel, Against: "south"},
+		{Capital: "lake", Number: 1, Verb: terms.VerbExpel, Against: "south"},
+	} {
+		m.Conference, m.Time = s.Charter.Conference, s.Start
+		e := terms.Entry{Move: m, Result: state.Apply(&m)}
+		words.Take(&e)
+		if err := write(&e); err != nil || e.Result.Refused {
+			t.Fatal(err, e.Result.Reason)
+		}
+	}
+	v, _ := state.Plan("truce")
+	if err := words.WriteVotes(&votes, &v, nil, report.Options{}); err != nil {
+		t.Fatal(err)
+	}
+	return strings.Join(strings.Fields(rows.String()), " "), strings.Join(strings.Fields(votes.String()), " ")
+}
+
+func TestAnExpulsionCancelsAConsent(t *testing.T) {
+	for procedure, canPass := range map[string]bool{
+		"rule: unanimous": false,
+		"rule: majority":  true,
+		"stages: [{rule: majority}, {members: [north, south], rule: unanimous}]": false,
+	} {
+		record, plan := afterExpulsion(t, procedure)
+		if strings.Count(record, "South's consent is cancelled by the expulsion") != 1 {
+			t.Errorf("%s: the record does not cancel the consent once: %s", procedure, record)
+		}
+		isHopeless := strings.Contains(plan, "can no longer pass, because South is expelled")
+		if !strings.Contains(plan, "South none expelled, which cancelled its consent") || isHopeless == canPass {
+			t.Errorf("%s: can pass: %t, but the plan says: %s", procedure, canPass, plan)
 		}
 	}
 }

@@ -60,8 +60,12 @@ func (t *teller) endedAnswers(m *terms.Move) (all []rows.Effect) {
 		add("the objections from " + t.listAmid(who) + " are cleared")
 		return all
 	}
+	fate := " is cleared"
+	if m.Verb == terms.VerbExpel {
+		fate = " is cancelled by the expulsion"
+	}
 	for _, x := range ended {
-		add(t.Whose(x.Capital) + " " + moveNouns[x.Verb] + " is cleared" + in(x.Plan))
+		add(t.Whose(x.Capital) + " " + moveNouns[x.Verb] + fate + in(x.Plan))
 	}
 	if m.Verb == terms.VerbLeave {
 		for _, plan := range t.book.StandingVetoes(m.Capital) {
