@@ -60,6 +60,16 @@ func start(ctx context.Context, e *console.Env, c *cli.Context, conference *host
 	return startInProcess(ctx, e, conference)
 }
 
+// stopAll stops the nodes that the cluster's directory has now, so also those that were admitted since the start.
+func stopAll(ctx context.Context, e *console.Env, atStart *host.Conference) error {
+	now, unread := host.OpenConference(atStart.Folder)
+	if unread != nil {
+		now = atStart
+	}
+	_, err := now.StopCapitals(ctx, e.Stderr)
+	return errors.Join(err, unread)
+}
+
 func endFaults(ctx context.Context, e *console.Env, c *host.Conference) error {
 	healed, err := c.EndFaults(ctx)
 	if healed && err == nil {

@@ -172,3 +172,20 @@ func TestKeysAndCertificatesAreReplaced(t *testing.T) {
 		t.Errorf("no certificate ends soon, but parley status mentions one:\n%s", out)
 	}
 }
+
+func TestAForegroundUpStopsAnAdmittedNode(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m, file := harness.NewLocalCluster(t, "north", "south")
+	t.Cleanup(func() { _ = harness.ParleyCommand(t, ".", "down", "--data", m.Folder).Run() })
+	up := harness.StartParley(t, "up", file, "--data", m.Folder, "--no-page")
+	up.WaitFor(": leader")
+	m.Want(0, "admit isle --role guarantor --as north --new-folder "+filepath.Join(m.Folder, "isle"))
+	m.Want(0, "admit isle --as south")
+	harness.RunParley(t, 0, "restart", "isle", "--data", m.Folder)
+	up.Interrupt()
+	up.WaitForExit(0)
+	if out, _ := harness.RunParley(t, 0, "down", "--data", m.Folder); !strings.Contains(out, "no nodes were running") {
+		t.Errorf("after the end of parley up, parley down says: %s", out)
+	}
+}
