@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -58,7 +59,8 @@ func (c ClocksOff) Describe() (sentences []string) {
 		if c.Unsure {
 			cure = "no majority of the clocks agrees, so that time may be wrong. Check the clocks of all machines"
 		}
-		sentences = append(sentences, fmt.Sprintf("%s's clock is %v %s cluster time: %s", id, by.Abs(), side, cure))
+		sentence := fmt.Sprintf("%s's clock is %s %s cluster time: %s", id, duration.Text(by.Abs()), side, cure)
+		sentences = append(sentences, sentence)
 	}
 	return sentences
 }

@@ -92,7 +92,7 @@ func TestTheLogNamesAClockOnce(t *testing.T) {
 		}
 		compare([]string{"kyiv", "moscow"}, map[string]time.Duration{"moscow": -time.Minute})
 		all := logs.All()
-		if len(all) != 2 || !strings.HasPrefix(all[0].Message, "moscow's clock is 1m0s behind") || !strings.Contains(all[1].Message, "no majority of the clocks agrees") {
+		if len(all) != 2 || !strings.HasPrefix(all[0].Message, "moscow's clock is 1m behind") || !strings.Contains(all[1].Message, "no majority of the clocks agrees") {
 			t.Errorf("the log has %v, want moscow named once, and then that two clocks cannot decide", all)
 		}
 	})

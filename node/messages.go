@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node/internal/fault"
 	"github.com/parley-sim/parley/node/storage"
 	"github.com/parley-sim/parley/node/terms"
@@ -135,7 +136,8 @@ func decodeRequest(body []byte) (*request, error) {
 	case q.Hops < 0 || q.Hops > maxHops:
 		return nil, fmt.Errorf("invalid hop limit %d in the request; expected 0 to %d", q.Hops, maxHops)
 	case q.Wait <= 0 || q.Wait > maxWait:
-		return nil, fmt.Errorf("invalid timeout %v in the request; expected a positive duration of at most %v", q.Wait, maxWait)
+		return nil, fmt.Errorf("invalid timeout %v in the request; expected a positive duration of at most %v",
+			duration.Text(q.Wait), duration.Text(maxWait))
 	case !slices.Contains(kinds, q.Kind):
 		return nil, fmt.Errorf("unknown request kind %.32q; run the same version of Parley on every node", q.Kind)
 	case q.Kind == kindSubmit && len(q.Move) == 0:

@@ -1,6 +1,10 @@
 package scenarios
 
-import "time"
+import (
+	"time"
+
+	"github.com/parley-sim/parley/internal/duration"
+)
 
 // Machines are Raft's settings for a scenario. If the file does not have a setting about snapshots,
 // this setting is the same as for a capital that runs outside a simulation.
@@ -40,7 +44,8 @@ func (p *parser) raftTime(v value, shortest, longest time.Duration) time.Duratio
 		p.reject(v, "invalid duration %s; this setting uses Raft time, not scenario time, so use a value such as 200ms or 1.5s",
 			quote(v.text))
 	} else if d < shortest || d > longest {
-		p.reject(v, "expected a duration from %v to %v, got %v", shortest, longest, d)
+		p.reject(v, "expected a duration from %v to %v, got %v",
+			duration.Text(shortest), duration.Text(longest), duration.Text(d))
 	}
 	return d
 }

@@ -143,7 +143,7 @@ func TestRefusedRequests(t *testing.T) {
 		{"HEAD", "/v1/events", "kyiv", "", "", 405, ""},
 		{"GET", "/v1/state?fresh=1", "kyiv", "", "", 400, "fresh"},
 		{"GET", "/v1/state?consistency=eventual", "kyiv", "", "", 400, "; expected"},
-		{"GET", "/v1/state?wait=2h", "kyiv", "", "", 400, "at most 1m0s"},
+		{"GET", "/v1/state?wait=2h", "kyiv", "", "", 400, "at most 1m"},
 		{"GET", "/v1/state?wait=1s&wait=2s", "kyiv", "", "", 400, "duplicate parameter"},
 		{"GET", "/v1/state?%zz", "kyiv", "", "", 400, ""},
 		{"GET", "/v1/record?from=0", "kyiv", "", "", 400, "from"},

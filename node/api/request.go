@@ -18,6 +18,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node"
 )
 
@@ -81,7 +82,8 @@ func (r *request) wait(l *Limits) time.Duration {
 	}
 	d, err := time.ParseDuration(v)
 	if err != nil || d <= 0 || d > l.MaxWait {
-		r.refuse("invalid wait %.64q; expected a positive duration of at most %v, such as 5s", v, l.MaxWait)
+		r.refuse("invalid wait %.64q; expected a positive duration of at most %v, such as 5s",
+			v, duration.Text(l.MaxWait))
 	}
 	return d
 }

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/parley-sim/parley/internal/duration"
 )
 
 // Options are the settings of a measurement.
@@ -44,7 +46,7 @@ func (o *Options) Validate() error {
 	case o.Through == Followers && o.Capitals == 1:
 		return errors.New("--through followers needs --capitals 2 or more")
 	case o.Time < time.Millisecond || o.Time > time.Hour:
-		return fmt.Errorf("--time must be a duration from 1ms to 1h, not %v", o.Time)
+		return fmt.Errorf("--time must be a duration from 1ms to 1h, not %s", duration.Text(o.Time))
 	}
 	return nil
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promauto"
 	"go.uber.org/zap"
 
+	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/identity"
 )
@@ -57,7 +58,7 @@ func (h *Host) logProgress() (stop func()) {
 				return
 			case <-time.After(progressInterval):
 				h.log.Info(fmt.Sprintf("this node is still reading its record: %d moves after %v",
-					h.startup.moves.Load(), time.Since(began).Round(time.Second)))
+					h.startup.moves.Load(), duration.Text(time.Since(began).Round(time.Second))))
 			}
 		}
 	})

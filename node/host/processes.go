@@ -16,6 +16,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/identity"
@@ -113,7 +114,8 @@ func (c *Conference) startIdle(ctx context.Context, idle []*Config, s StartOptio
 		}
 		p.all = append(p.all, process{one, config})
 	}
-	ctx, cancel := context.WithTimeoutCause(ctx, startTime, fmt.Errorf("the node was not ready after %v", startTime))
+	tooLate := fmt.Errorf("the node was not ready after %s", duration.Text(startTime))
+	ctx, cancel := context.WithTimeoutCause(ctx, startTime, tooLate)
 	defer cancel()
 	for _, one := range p.all {
 		if err := one.await(ctx); err != nil {
@@ -228,7 +230,8 @@ func (p *Processes) Stop() error {
 // conference is founded.
 func (c *Conference) AwaitWritable(ctx context.Context) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, startTime,
-		fmt.Errorf("the record cannot be written: no leader was elected, or the cluster was not created, within %v", startTime))
+		fmt.Errorf("the record cannot be written: no leader was elected, or the cluster was not created, within %s",
+			duration.Text(startTime)))
 	defer cancel()
 	client, err := c.Client()
 	if err != nil {

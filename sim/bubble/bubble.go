@@ -36,6 +36,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/parley-sim/parley/internal/duration"
 )
 
 // DefaultWatchdog is the real time without progress after which Run gives up by default.
@@ -121,7 +123,7 @@ func Run(opts Options, f func()) error {
 		}
 	}
 	return fmt.Errorf("no progress for %v of real time. This computer may be too busy; close other programs, and try again\n\n%s",
-		timeout, goroutines())
+		duration.Text(timeout), goroutines())
 }
 
 // watchdogTicks is how often Run checks for progress during the time in Options.Watchdog. If the

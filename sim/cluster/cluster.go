@@ -27,6 +27,7 @@ import (
 
 	"go.uber.org/zap"
 
+	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/storage"
@@ -124,7 +125,7 @@ func (w *cluster) Open() error {
 			return w.Err()
 		case time.Now().After(deadline):
 			return fmt.Errorf("the nodes did not form a cluster within %v; this computer may be too busy. Try again",
-				foundingTimeout)
+				duration.Text(foundingTimeout))
 		case !host.Pause(w.run.Context, foundingPause):
 			return context.Cause(w.run.Context)
 		}

@@ -18,7 +18,7 @@ import (
 // or which agreement the plan contradicts.
 func (w Words) Answer(word string, record []terms.Entry, o Options) string {
 	t := newTeller(w.withZone())
-	t.tellsNeeds = true
+	t.tellsNeeds, t.tellsOutcome = true, true
 	for i := range len(record) - 1 {
 		t.entry(&record[i], &sim.Fate{})
 	}

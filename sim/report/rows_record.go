@@ -29,7 +29,8 @@ type teller struct {
 
 	restOfText string // the command that shows all of a long text; if it is "", the row does
 
-	tellsNeeds bool // the caller adds whom an open vote waits for
+	tellsNeeds   bool // the caller adds whom an open vote waits for
+	tellsOutcome bool // the caller says whether the move was refused
 }
 
 // mostTextLines is how much of a proposal the report shows.
@@ -176,13 +177,15 @@ func (t *teller) refusedRow(e *terms.Entry, fate *sim.Fate) rows.Row {
 		version, why, isLate = 0, t.inVain(fate.Awaited), false
 	case e.Result.Code == terms.RefusedState && IsOnVote(m) && t.book.IsDecided(m.Plan) && !t.extended[m.Plan]:
 		why, isLate = t.voteIsOver(m.Plan), true
+	case e.Result.Code == terms.RefusedUnknown && t.state.Version(m.Plan) == 0: // an unknown plan has no versions
+		version = 0
 	}
 	row := t.said(m, version, false, false)
 	isOld := e.Result.Code == terms.RefusedVersion && 0 < version && version < t.state.Version(m.Plan)
 	row.At, row.Many = t.at(m.Time), ""
 	row.Fate = cmp.Or(only(isLate, "too late"), only(isOld, fateOldVersion), fateRefused)
 	row.Details = append(row.Details, t.tabled(e, nil)...)
-	row.Effects = []rows.Effect{{Text: "REFUSED: " + why, Look: text.Bad}}
+	row.Effects = []rows.Effect{{Text: only(!t.tellsOutcome, "REFUSED: ") + why, Look: text.Bad}}
 	return row
 }
 

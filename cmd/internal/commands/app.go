@@ -65,7 +65,7 @@ func App(e *console.Env) *cli.App {
 			e.PrintErr("%s", helpText(groups))
 			return console.Usagef(`missing command; to get started, run "parley run march-truce"`)
 		},
-		Reader: e.Stdin, Writer: e.Stdout, ErrWriter: e.Stderr,
+		Reader: e.Stdin, Writer: e.Stdout, ErrWriter: e.Notices(),
 		HideVersion:               true,
 		HideHelp:                  true, // all apps share cli's own help flag, and each app would change this flag
 		DisableSliceFlagSeparator: true, // a value can have a comma: --set observers=[london, paris]

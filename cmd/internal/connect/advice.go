@@ -32,6 +32,26 @@ func (s *Session) DownAdvice(down ...string) string {
 	return strings.Join(advice, ". ")
 }
 
+// DownText names the nodes that are not responding, and says what to do. It is "" if all respond.
+func (s *Session) DownText(n *host.Network) string {
+	switch {
+	case len(n.Running) == 0: // then nobody has said who the members are
+		return s.DownAdvice(n.Down...) + ".\n"
+	case len(n.Down) > 0:
+		return "Down: " + console.And(n.Down) + ". " + s.DownAdvice(n.Down...) + ".\n"
+	}
+	return ""
+}
+
+// MissingAdvice says what to do about capitals that have no directory in the cluster's directory.
+func (s *Session) MissingAdvice(ids ...string) string {
+	missing := s.missingDirectories()
+	if slices.ContainsFunc(ids, func(id string) bool { return slices.Contains(missing, id) }) {
+		return s.DownAdvice(missing...)
+	}
+	return `Move the directory there, or manage that node where it is, with "parley node"`
+}
+
 // HasExpired reports whether a capital has a folder here, with a certificate that has expired.
 func (s *Session) HasExpired(id string) bool {
 	i := slices.IndexFunc(s.Configs, func(x *host.Config) bool { return x.Capital == id })

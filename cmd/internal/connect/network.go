@@ -111,7 +111,7 @@ func (s *Session) WhyNoAnswer(ctx context.Context, err error) string {
 	if IsUnreachable(s.CheckReachable(ctx)) { // the time can be over before an attempt has found that out
 		return s.OwnNodeIsDown(ctx)
 	}
-	if cause := s.diagnose(ctx, s.Config.Capital); cause != "" {
+	if cause := s.Diagnose(ctx, s.Config.Capital); cause != "" {
 		return cause
 	}
 	const advice = `. Check "parley status", or allow more time with --wait`
@@ -121,9 +121,9 @@ func (s *Session) WhyNoAnswer(ctx context.Context, err error) string {
 	return "timed out waiting for a response" + advice
 }
 
-// diagnose finds out why a capital got no answer from a leader, and what to do. It returns "" if all
+// Diagnose finds out why a capital got no answer from a leader, and what to do. It returns "" if all
 // disks and lines work, and enough capitals run.
-func (s *Session) diagnose(ctx context.Context, capital string) string {
+func (s *Session) Diagnose(ctx context.Context, capital string) string {
 	ctx, cancel := context.WithTimeout(ctx, diagnosisTime)
 	defer cancel()
 	n := s.Network(ctx)

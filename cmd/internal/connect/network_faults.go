@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
@@ -19,6 +20,9 @@ import (
 // Impairment says what the fault slow or drop does to messages.
 func Impairment(f api.Fault) string {
 	if f.Do == api.FaultSlow {
+		if delay, err := time.ParseDuration(f.By); err == nil {
+			return "delayed by " + duration.Text(delay)
+		}
 		return "delayed by " + f.By
 	}
 	return "dropping " + strconv.FormatFloat(100*f.Rate, 'g', 6, 64) + "% of messages"

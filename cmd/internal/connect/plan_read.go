@@ -32,7 +32,7 @@ func ReadPlan(ctx context.Context, e *console.Env, c *cli.Context, s *Session, i
 	hint := s.PlanHint(ctx, id)
 	switch {
 	case s.Consistency == node.Local:
-		return a, &console.Failure{Status: sim.StatusFailed, Text: fmt.Sprintf(notReadLocally, id) + hint}
+		return a, &console.Failure{Status: sim.StatusFailed, Text: s.notReadLocally(ctx, id) + hint}
 	case hint != "":
 		return a, &console.Failure{Status: sim.StatusFailed, Text: fmt.Sprintf("unknown plan %.64q%s", id, hint)}
 	}
@@ -56,7 +56,19 @@ func (s *Session) PlanHint(ctx context.Context, id string) string {
 	return text.OneLine(console.DidYouMean(id, names, ""))
 }
 
-const notReadLocally = "plan %.64q not found on this node, whose copy may be stale. Try again without --local, or check the id"
+// notReadLocally says that a local read found no such plan. It advises a read from the leader only if that works.
+func (s *Session) notReadLocally(ctx context.Context, id string) string {
+	if s.fromDisk != nil {
+		return fmt.Sprintf("plan %.64q not found in the stopped cluster's record. Check the id", id)
+	}
+	ctx, cancel := context.WithTimeout(ctx, LookUpTime)
+	defer cancel()
+	advice := "Try again without --local, or check the id"
+	if _, err := s.Reader.Capitals(ctx, node.Linearizable); err != nil {
+		advice = "Check the id"
+	}
+	return fmt.Sprintf("plan %.64q not found on this node, whose copy may be stale. %s", id, advice)
+}
 
 // readAnyPlan reads a plan for a person. It prefers the capital's own node, since that node gives a
 // consent without a version to the text that it has shown. It says so if another node has answered.

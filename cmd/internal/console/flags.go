@@ -9,6 +9,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
@@ -83,10 +84,14 @@ func SeedOf(c *cli.Context, s *scenarios.Scenario) int64 {
 // 1 to 10000, got 0". In this example, the parameter "allowed" is "1 to 10000".
 func CheckValue[T any](name, allowed string, test func(T) bool) func(*cli.Context, T) error {
 	return func(_ *cli.Context, value T) error {
-		if !test(value) {
-			return Usagef("--%s: expected %s, got %v", name, allowed, value)
+		if test(value) {
+			return nil
 		}
-		return nil
+		got := fmt.Sprint(value)
+		if d, isDuration := any(value).(time.Duration); isDuration {
+			got = duration.Text(d)
+		}
+		return Usagef("--%s: expected %s, got %s", name, allowed, got)
 	}
 }
 
@@ -99,7 +104,7 @@ func CountFlag(name, usage string, defaultValue, limit int, defaultText string) 
 
 // TimeFlag returns a flag for a duration, which must be more than 0.
 func TimeFlag(name, usage string, defaultValue time.Duration) cli.Flag {
-	return &cli.DurationFlag{Name: name, Usage: usage, Value: defaultValue,
+	return &cli.DurationFlag{Name: name, Usage: usage, Value: defaultValue, DefaultText: duration.Text(defaultValue),
 		Action: CheckValue(name, "a positive duration such as 30s", func(d time.Duration) bool { return d > 0 })}
 }
 

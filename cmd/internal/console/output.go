@@ -17,9 +17,23 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// PrintErr writes a text to standard error, with one newline at the end.
+// PrintErr writes a text to standard error, with one newline at the end. On a terminal, it wraps the text.
 func (e *Env) PrintErr(format string, args ...any) {
-	_, _ = fmt.Fprintln(e.Stderr, text.Clean(fmt.Sprintf(format, args...)))
+	message := text.Clean(fmt.Sprintf(format, args...))
+	if fd, ok := Terminal(e.Stderr); ok {
+		message = wrapMessage(message, widthOf(fd))
+	}
+	_, _ = fmt.Fprintln(e.Stderr, message)
+}
+
+// Notices returns a writer that prints each write as [Env.PrintErr] does.
+func (e *Env) Notices() io.Writer { return noticeWriter{e} }
+
+type noticeWriter struct{ e *Env }
+
+func (w noticeWriter) Write(b []byte) (int, error) {
+	w.e.PrintErr("%s", b)
+	return len(b), nil
 }
 
 // Print writes to standard output.

@@ -25,6 +25,14 @@ func Terminal(stream any) (fd int, ok bool) {
 	return fd, term.IsTerminal(fd)
 }
 
+// widthOf returns the width of text on a terminal.
+func widthOf(fd int) int {
+	if w, _, err := term.GetSize(fd); err == nil && w > 0 {
+		return min(w, MaxWidth)
+	}
+	return text.DefaultWidth
+}
+
 // Style returns the largest width of a command's lines, and whether the text has colours. The
 // environment variable NO_COLOR switches the colours off, but not with --color always: see
 // https://no-color.org.
@@ -37,9 +45,7 @@ func (e *Env) Style(c *cli.Context) text.Options {
 	if o.Piped = !ok; o.Piped {
 		return o
 	}
-	if w, _, err := term.GetSize(fd); err == nil && w > 0 && c.Int("width") == 0 {
-		o.Width = min(w, MaxWidth)
-	}
+	o.Width = cmp.Or(c.Int("width"), widthOf(fd))
 	if shown := enableColours(fd); c.String("color") == "auto" {
 		o.Colour = shown && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"
 	}

@@ -27,3 +27,18 @@ func TestHang(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestWrapMessage(t *testing.T) {
+	for message, want := range map[string]string{
+		"parley: one two three four five":            "parley: one two\nthree four five",
+		"to start it: parley up --data 'my talks'":   "to start it:\nparley up --data 'my talks'",
+		"run:\n  parley node --config a/config.json": "run:\n  parley node --config a/config.json",
+		`then run "parley up --data talks" again`:    "then run\n\"parley up --data talks\"\nagain",
+		"  one two three four five":                  "  one two three four\n  five",
+		"  terms: {zone: {choise: [a, b]}}\n      ^": "  terms: {zone: {choise: [a, b]}}\n      ^",
+	} {
+		if got := wrapMessage(message, 20); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -45,7 +45,7 @@ func ServePage(ctx context.Context, e *console.Env, config *host.Config, typed p
 
 // StartOptions says how to start a capital as a process of this program.
 func StartOptions(e *console.Env, detach bool, logLevel string) host.StartOptions {
-	return host.StartOptions{Detached: detach, Notices: e.Stderr, Command: func(config *host.Config) *exec.Cmd {
+	return host.StartOptions{Detached: detach, Notices: e.Notices(), Command: func(config *host.Config) *exec.Cmd {
 		return e.Command("node", "--config", filepath.Join(config.Folder(), host.ConfigFile), "--log-level", logLevel,
 			"--log-file", filepath.Join(config.Folder(), host.LogFile), "--with-folder", "--with-parent="+strconv.FormatBool(!detach))
 	}}

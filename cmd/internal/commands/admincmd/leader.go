@@ -13,6 +13,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/sim"
 )
@@ -27,10 +28,8 @@ func noLeader(s *connect.Session, st *host.ConferenceStatus) string {
 		return strings.TrimSpace("the cluster has no leader. " + s.NoMajority(st) + "\n" + lines)
 	case lines == "":
 		return ""
-	case len(n.Down) > 0:
-		lines += "Down: " + console.And(n.Down) + ". " + s.DownAdvice(n.Down...) + "."
 	}
-	return strings.TrimSpace("the cluster has no leader. " + connect.QuorumText(n) + lines)
+	return strings.TrimSpace("the cluster has no leader. " + connect.QuorumText(n) + lines + s.DownText(n))
 }
 
 // RaftCommands returns the commands about Raft: leader, chair and snapshot.
@@ -52,19 +51,8 @@ func RaftCommands(e *console.Env) []*cli.Command {
 		Flags:       connect.ClusterFlags(),
 		Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			to := s.CapitalCalled(ctx, c.Args().First())
-			n := s.Network(ctx)
-			if slices.Contains(n.Down, to) && slices.Contains(n.Voters, to) {
-				return console.Usagef("%s's node is down, so it cannot become leader. %s", to, s.DownAdvice(to))
-			}
-			if len(n.Unreachable(to)) > 0 && (!n.CanLead(to) || n.Broken(to, n.Leader)) && slices.Contains(n.Voters, to) {
-				return fmt.Errorf("%s's node cannot become leader, because it cannot reach %s. %s",
-					to, console.And(n.Unreachable(to)), s.LineAdvice(n))
-			}
-			a, err := s.MakeLeader(ctx, to)
-			if errors.Is(err, node.ErrUnavailable) || errors.Is(err, context.DeadlineExceeded) {
-				return fmt.Errorf("could not confirm that %s's node became leader.\n"+
-					`Check "parley status", and try again if necessary`, to)
-			} else if err != nil {
+			a, err := transferLeadership(ctx, c, s, to)
+			if err != nil {
 				return err
 			}
 			text := fmt.Sprintf("%s is now the Raft leader (previously %s).\n", a.Leader, a.From)
@@ -77,6 +65,7 @@ func RaftCommands(e *console.Env) []*cli.Command {
 		Name: "snapshot", Usage: "take a snapshot of a node's record",
 		Description: snapshotHelp, Flags: connect.ClusterFlags(),
 		Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+			s.At = s.Config.Capital // the node to diagnose if there is no response
 			a, err := s.OwnInterface().Snapshot(ctx)
 			if err != nil {
 				return err
@@ -88,4 +77,33 @@ func RaftCommands(e *console.Env) []*cli.Command {
 			return e.Output(c, a, a.Capital+text)
 		}),
 	}}
+}
+
+// transferLeadership makes a capital's node the leader, or says what in the cluster's state prevents that.
+func transferLeadership(ctx context.Context, c *cli.Context, s *connect.Session, to string) (api.LeaderAnswer, error) {
+	var none api.LeaderAnswer
+	n := s.Network(ctx)
+	if slices.Contains(n.Down, to) {
+		return none, notResponding(s, n, to)
+	}
+	if len(n.Unreachable(to)) > 0 && (!n.CanLead(to) || n.Broken(to, n.Leader)) && slices.Contains(n.Voters, to) {
+		return none, fmt.Errorf("%s's node cannot become leader, because it cannot reach %s. %s",
+			to, console.And(n.Unreachable(to)), s.LineAdvice(n))
+	}
+	a, err := s.MakeLeader(ctx, to)
+	_, isDown := errors.AsType[*host.InputError](err)
+	switch {
+	case isDown && slices.Contains(n.Expelled, to):
+		return none, console.Usagef("%s has been expelled, so its node cannot become leader", to)
+	case isDown:
+		return none, notResponding(s, s.Network(c.Context), to)
+	case errors.Is(err, node.ErrUnavailable), errors.Is(err, context.DeadlineExceeded):
+		cause := cmp.Or(s.Diagnose(c.Context, to), `check "parley status", and try again if necessary`)
+		return none, fmt.Errorf("could not confirm that %s's node became leader: %s", to, cause)
+	}
+	return a, err
+}
+
+func notResponding(s *connect.Session, n *host.Network, id string) error {
+	return console.Usagef("%s's node is not responding, so it cannot become leader. %s", id, s.DownAdvice(n.Down...))
 }

@@ -46,7 +46,7 @@ func DownCommand(e *console.Env) *cli.Command {
 				}
 			}
 			lastCopy := lastCopyOfRecord(c.Context, conference)
-			stopped, err := conference.Stop(c.Context, e.Stderr)
+			stopped, err := conference.Stop(c.Context, e.Notices())
 			if err != nil {
 				return err
 			}

@@ -118,7 +118,8 @@ func (f *follower) watch(ctx context.Context, s *connect.Session) {
 		case err == nil:
 			answered, hasWarned = time.Now(), false
 		case ctx.Err() == nil && !hasWarned && time.Since(answered) > leaderlessWarning:
-			f.e.PrintErr("parley: warning: none of the queried nodes is responding. Still waiting; press Ctrl-C to stop")
+			f.e.PrintErr("parley: warning: none of the queried nodes is responding. %s.\n"+
+				"Still waiting; press Ctrl-C to stop", s.DownAdvice(s.Network(ctx).Down...))
 			hasWarned = true
 		}
 	}

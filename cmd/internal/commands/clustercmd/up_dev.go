@@ -37,7 +37,7 @@ type hosts struct {
 // startInProcess starts all capitals in this process, with their records in memory. This is much
 // faster than to start a process for each capital.
 func startInProcess(ctx context.Context, e *console.Env, c *host.Conference) (capitals, error) {
-	if err := c.AvoidBusyPorts(c.Configs, e.Stderr); err != nil {
+	if err := c.AvoidBusyPorts(c.Configs, e.Notices()); err != nil {
 		return nil, err
 	}
 	raftMetrics, err := api.RaftMetrics()

@@ -66,7 +66,7 @@ func stopAll(ctx context.Context, e *console.Env, atStart *host.Conference) erro
 	if unread != nil {
 		now = atStart
 	}
-	_, err := now.StopCapitals(ctx, e.Stderr)
+	_, err := now.StopCapitals(ctx, e.Notices())
 	return errors.Join(err, unread)
 }
 

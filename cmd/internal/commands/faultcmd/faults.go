@@ -107,7 +107,7 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 	if kind == scenarios.FaultCrash || kind == scenarios.FaultRestart {
 		done, err = crashOrRestart(ctx, e, c, s, conference, f)
 	} else {
-		done, err = changeLines(ctx, conference, f)
+		done, err = changeLines(ctx, c, s, conference, f)
 	}
 	if err != nil {
 		return err
@@ -119,12 +119,7 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 	n := s.Status(c.Context, nil, node.Local).Network // also after the time of --wait
 	connect.NoteFault(e, s, note, f, n)
 	text := done + "\n" + expelledText(n, f) + connect.QuorumText(n) + s.LinesText(n) + s.ImpairedText(n) +
-		connect.StorageText(n.Machines())
-	if len(n.Running) == 0 { // then nobody has said who the members are
-		text += s.DownAdvice() + ".\n"
-	} else if len(n.Down) > 0 {
-		text += "Down: " + console.And(n.Down) + ". " + s.DownAdvice(n.Down...) + ".\n"
-	}
+		connect.StorageText(n.Machines()) + s.DownText(n)
 	return e.Output(c, map[string]any{"fault": kind, "leader_before": f.Leader, "leader": n.Leader, "quorum": n.HasQuorum(),
 		"can_record": console.Those(n.Running, n.CanRecord), "cut_off": console.Those(n.Running, n.CutOff),
 		"down": append([]string{}, n.Down...)}, e.Wrap(c, text))
@@ -157,7 +152,8 @@ func withLeader(ctx context.Context, s *connect.Session, f *scenarios.Fault,
 	}
 	n := awaitNetwork(ctx, s, func(n *host.Network) bool { return n.Leader != "" || !n.CanElect() })
 	if n.Leader == "" {
-		return nil, fmt.Errorf("the cluster has no leader, so nothing was changed. %s", connect.QuorumText(n))
+		return nil, fmt.Errorf("the cluster has no leader, so nothing was changed. %s",
+			connect.QuorumText(n)+s.LinesText(n)+s.DownText(n))
 	}
 	f, ok := f.WithLeader(n.Leader)
 	if !ok {

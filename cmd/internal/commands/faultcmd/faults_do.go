@@ -1,12 +1,14 @@
 package faultcmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/urfave/cli/v2"
 
@@ -20,13 +22,14 @@ import (
 )
 
 // folderOf returns the settings of a capital that a fault hits.
-func folderOf(conference *host.Conference, id string) (*host.Config, error) {
+func folderOf(s *connect.Session, conference *host.Conference, id string) (*host.Config, error) {
 	i := slices.IndexFunc(conference.Configs, func(x *host.Config) bool { return x.Capital == id })
 	if i < 0 {
 		if err := host.CheckReadable(filepath.Join(conference.Folder, id)); err != nil {
 			return nil, err
 		}
-		return nil, console.Usagef("%s is missing %s's data directory; nothing was changed", conference.Folder, id)
+		return nil, console.Usagef("%s is missing %s's data directory; nothing was changed.\n%s",
+			conference.Folder, id, s.MissingAdvice(id))
 	}
 	return conference.Configs[i], nil
 }
@@ -41,7 +44,7 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 	}
 	var configs []*host.Config
 	for _, id := range ids {
-		config, err := folderOf(conference, id)
+		config, err := folderOf(s, conference, id)
 		if err != nil {
 			return "", err
 		}
@@ -53,17 +56,22 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 		}
 		configs = append(configs, config)
 	}
-	var changed, unchanged []string
+	var changed, unchanged, frozen []string
 	for _, config := range configs {
 		isDown := !slices.ContainsFunc(st.Capitals, func(x host.Machine) bool { return x.ID == config.Capital && x.Answered() })
+		isFrozen := isDown && connect.PIDOf(configs, config.Capital) != 0
 		var err error
 		switch {
-		case f.Kind == scenarios.FaultCrash && (!isDown || connect.PIDOf(configs, config.Capital) != 0): // a process can hang
+		case f.Kind == scenarios.FaultCrash && (!isDown || isFrozen):
 			err = conference.Crash(ctx, config)
 		case f.Kind == scenarios.FaultRestart && isDown:
 			err = conference.Restart(c.Context, config, launch.StartOptions(e, true, "info")) // a long record takes longer than --wait
 		default:
 			unchanged = append(unchanged, config.Capital)
+			continue
+		}
+		if err != nil && isFrozen && f.Kind == scenarios.FaultRestart { // the other nodes can start all the same
+			frozen = append(frozen, config.Capital)
 			continue
 		}
 		if err != nil {
@@ -81,6 +89,10 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 	}
 	if len(unchanged) > 0 {
 		sentences = append(sentences, already+console.And(unchanged)+".")
+	}
+	if len(frozen) > 0 {
+		failure := "cannot restart " + console.And(frozen) + ". " + s.DownAdvice(frozen...) + "."
+		return "", errors.New(failure + "\n" + strings.Join(sentences, " "))
 	}
 	if len(sentences) == 0 {
 		return "No nodes were down.", nil
@@ -103,7 +115,8 @@ func expelledText(n *host.Network, f *scenarios.Fault) string {
 
 // changeLines carries out a fault of lines, and returns what it did. A node loses only what it
 // sends, so both ends of a line are told.
-func changeLines(ctx context.Context, conference *host.Conference, f *scenarios.Fault) (string, error) {
+func changeLines(ctx context.Context, c *cli.Context, s *connect.Session, conference *host.Conference,
+	f *scenarios.Fault) (string, error) {
 	ids := append(console.NamesOf(conference.Configs, func(x *host.Config) string { return x.Capital }), conference.Missing()...)
 	receivers := map[string][]string{}
 	for _, l := range f.AffectedLinks(ids) {
@@ -111,25 +124,33 @@ func changeLines(ctx context.Context, conference *host.Conference, f *scenarios.
 			receivers[l.From] = append(receivers[l.From], l.To)
 		}
 	}
-	errs := make(chan error, len(conference.Configs))
-	for _, config := range conference.Configs { // all at once, as in a run
-		go func() {
-			var err error
-			if to := receivers[config.Capital]; len(to) > 0 {
-				err = config.ChangeLines(ctx, lineFault(f, to))
-			}
-			errs <- err
-		}()
+	errs := make([]error, len(conference.Configs))
+	var changes sync.WaitGroup
+	for i, config := range conference.Configs { // all at once, as in a run
+		if to := receivers[config.Capital]; len(to) > 0 {
+			changes.Go(func() { errs[i] = config.ChangeLines(ctx, lineFault(f, to)) })
+		}
 	}
-	var failed []error
-	for range conference.Configs {
-		failed = append(failed, <-errs)
+	changes.Wait()
+	if errors.Join(errs...) == nil {
+		return linesDone(f), nil
 	}
-	if err := errors.Join(failed...); err != nil {
-		// The error is not wrapped, because a timeout would then lose this text.
-		return "", fmt.Errorf("%s was only partly applied: %v\nRun \"parley status\" to check the links", f.Kind, err)
+	advice := cmp.Or(s.DownText(s.Network(c.Context)), `Run "parley status" to check the links`)
+	return "", fmt.Errorf("%s was only partly applied: %s\n%s", f.Kind, whyUnchanged(conference, errs), advice)
+}
+
+// whyUnchanged words the errors of changeLines, which has one for each of the conference's nodes.
+func whyUnchanged(conference *host.Conference, errs []error) string {
+	var reasons []string
+	for i, err := range errs {
+		switch {
+		case connect.IsUnanswered(err), connect.IsUnreachable(err):
+			reasons = append(reasons, conference.Configs[i].Capital+" has not confirmed the change to its links")
+		case err != nil:
+			reasons = append(reasons, err.Error())
+		}
 	}
-	return linesDone(f), nil
+	return strings.Join(reasons, "\n")
 }
 
 // lineFault returns what a fault of lines does to the messages from one capital to some others.

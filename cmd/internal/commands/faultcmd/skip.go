@@ -67,13 +67,14 @@ func skip(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Sessio
 	s.UseKeysOf(s.Configs)
 	before := newestState(ctx, s)
 	if lacking := withoutFolder(conference, before); len(lacking) > 0 {
-		return console.Usagef("skip: cannot advance all clocks: %s is missing the data directory for %s. Nothing was changed",
-			conference.Folder, console.And(lacking))
+		return console.Usagef("skip: cannot advance all clocks: %s is missing the data directory for %s. "+
+			"Nothing was changed.\n%s", conference.Folder, console.And(lacking), s.MissingAdvice(lacking...))
 	}
 	switch {
 	case length == 0 && before == nil:
-		return console.Usagef("skip: cannot find the next deadline, because no node is responding.\n" +
-			`Start the nodes, or specify a duration, as in "parley skip 5d"`)
+		return console.Usagef("skip: cannot find the next deadline, because no node is responding. %s.\n"+
+			`To skip without the nodes, specify a duration, as in "parley skip 5d"`,
+			s.DownAdvice(s.Network(c.Context).Down...))
 	case length == 0 && before.NextDeadline == 0:
 		return console.Usagef("skip: no plan or agreement has an upcoming deadline.\n" +
 			`Specify a duration, as in "parley skip 5d"`)
@@ -115,7 +116,7 @@ func afterSkip(e *console.Env, c *cli.Context, s *connect.Session, before *api.S
 		told = fellDue(c.Context, s, before, out)
 	} else {
 		told = "The new time is not recorded yet. Any deadlines that passed will take effect once a leader has a quorum.\n" +
-			connect.QuorumText(network) + s.LinesText(network)
+			connect.QuorumText(network) + s.LinesText(network) + s.DownText(network)
 	}
 	return e.Wrap(c, told) + closedText(e, c, s, out.Events)
 }

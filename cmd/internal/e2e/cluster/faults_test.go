@@ -88,7 +88,7 @@ func TestLinesThatPreventAnElection(t *testing.T) {
 	m.Want(0, "crash lake")
 	m.Want(3, "leader", "Down: lake", "parley heal")
 	m.Want(0, "heal")
-	m.Want(2, "chair lake", "lake's node is down", "parley restart")
+	m.Want(2, "chair lake", "lake's node is not responding", "parley restart")
 	m.Want(0, "say Hello --as south")
 }
 

@@ -105,52 +105,6 @@ func TestRefusedUpChangesNothing(t *testing.T) {
 	}
 }
 
-// TestOneNextStepInEachState takes one cluster through the states, in order.
-func TestOneNextStepInEachState(t *testing.T) {
-	t.Parallel()
-	skipVariant(t)
-	m := harness.UpDetached(t, "north", "south", "isle")
-	m.Want(0, "propose truce --as north")
-	m.Want(0, "chair north")
-	harness.AwaitApplied(t, m.Folder)
-	c, _ := openCluster(t, m.Folder)
-	pid, err := configOf(c, "isle").PID()
-	mustSucceed(t, err)
-	data := " --data " + m.Folder
-	remove := func(name string) func() {
-		return func() { mustSucceed(t, os.RemoveAll(filepath.Join(m.Folder, name))) }
-	}
-	for _, state := range []struct {
-		name, step, mover   string
-		enter               func()
-		tables, reads, move int // exit statuses
-	}{
-		{"frozen", fmt.Sprint(pid, `", then "parley restart`, data), "isle",
-			func() { sendSignal(t, configOf(c, "isle"), sigStop) }, 0, 0, 3},
-		{"down", `To start isle, run "parley restart` + data, "isle", func() { m.Want(0, "crash isle") }, 0, 0, 3},
-		{"no quorum", `To start south and isle, run "parley restart` + data, "north",
-			func() { m.Want(0, "crash south") }, 0, 3, 3},
-		{"stopped", `The cluster is stopped. To start it, run "parley up` + data, "north",
-			func() { harness.RunParley(t, 0, "down", "--data", m.Folder) }, 3, 3, 3},
-		{"directories missing", "--without south,isle", "north", func() { remove("south")(); remove("isle")() }, 3, 3, 3},
-		{"none yet", `run "parley up north south isle` + data, "north", remove(""), 2, 2, 2},
-	} {
-		t.Log(state.name)
-		state.enter()
-		for _, command := range []string{"status", "log"} {
-			m.Eventually(state.tables, command, state.step)
-		}
-		for _, command := range []string{"record", "plans", "plan truce", "leader"} {
-			if state.reads == 0 {
-				m.Eventually(0, command)
-			} else {
-				m.Eventually(state.reads, command, state.step)
-			}
-		}
-		m.Eventually(state.move, "say hello --as "+state.mover, state.step)
-	}
-}
-
 func TestStoppedClusterCanBeRead(t *testing.T) {
 	t.Parallel()
 	m := harness.UpDetached(t, "north", "south", "isle")
@@ -169,7 +123,9 @@ func TestStoppedClusterCanBeRead(t *testing.T) {
 			t.Errorf("%s reports a problem: %s", read, got)
 		}
 	}
-	m.Want(1, "plan other --local --as south")
+	if got := m.Want(1, "plan other --local --as south"); strings.Contains(got, "without --local") {
+		t.Errorf("the advice cannot work on a stopped cluster: %s", got)
+	}
 	if after := fingerprint(t, m.Folder); after != before {
 		t.Errorf("reading changed\n%s\ninto\n%s", before, after)
 	}

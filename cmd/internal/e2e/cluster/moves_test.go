@@ -15,7 +15,11 @@ func TestAPlanIsNegotiatedFromTheCommandLine(t *testing.T) {
 	t.Parallel()
 	m := harness.StartCluster(t)
 	harness.WantText(t, m.Do(0, "propose", "truce", "--as", "london").Out, "RECORDED", "London proposes truce v1", "waiting for Kyiv and Moscow")
-	harness.WantText(t, m.Do(1, "veto", "truce", "--as", "london", "--citing", "force").Out, "REFUSED: London has no veto")
+	harness.WantText(t, m.Do(1, "veto", "truce", "--as", "london", "--citing", "force").Out, "REFUSED: ", "London has no veto")
+	unknown := m.Do(1, "consent", "harbour", "--as", "london").Out
+	if strings.Count(unknown, "REFUSED") != 1 || strings.Contains(unknown, "v1") {
+		t.Errorf("the answer must say REFUSED once, and give no version to an unknown plan: %s", unknown)
+	}
 	m.Do(0, "veto", "truce", "--as", "moscow", "--citing", "force,air", "--saying", "No troops of NATO")
 	m.Do(0, "object", "truce", "--as", "kyiv", "--citing", "troops")
 	m.Do(0, "amend", "truce", "--as", "london", "--set", "force=un", "--drop", "troops", "--drop=air")

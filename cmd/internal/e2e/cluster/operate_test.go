@@ -50,7 +50,7 @@ func TestSlowAndDropOnACluster(t *testing.T) {
 	m.Want(0, "drop isle --rate 100%", "Cannot reach a quorum to commit moves: isle.")
 	m.Want(0, "heal")
 	m.Eventually(0, "slow isle --by 1h")
-	m.Eventually(3, "say late --as isle", "Links delayed by 1h0m0s", "parley heal")
+	m.Eventually(3, "say late --as isle", "Links delayed by 1h", "parley heal")
 	harness.RunParley(t, 0, "up", "--detach", "--data", m.Folder)
 	if out := m.Want(0, "status"); strings.Contains(out, "Links") {
 		t.Errorf("parley up has left faults: %s", out)

@@ -52,7 +52,7 @@ func TestACapitalWithABadLinkAndASlowClock(t *testing.T) {
 	t.Parallel()
 	skipVariant(t)
 	m := startWithClocks(t)
-	for end := time.Now().Add(harness.Timeout); !strings.Contains(m.Do(0, "status").Out, "Moscow's clock is 1m0s behind"); {
+	for end := time.Now().Add(harness.Timeout); !strings.Contains(m.Do(0, "status").Out, "Moscow's clock is 1m behind"); {
 		if time.Now().After(end) {
 			t.Fatal("parley status does not name the slow clock")
 		}

@@ -173,3 +173,24 @@ func TestNoRoleIsInvented(t *testing.T) {
 		t.Errorf("a terminal must have all columns but that of the roles:\n%s", p.output)
 	}
 }
+
+func TestErrorsAreWrappedOnlyOnATerminal(t *testing.T) {
+	t.Parallel()
+	const columns = 50
+	dir := t.TempDir()
+	piped, _ := harness.ParleyCommand(t, dir, "status").CombinedOutput()
+	if lines := strings.Count(string(piped), "\n"); lines != 2 {
+		t.Errorf("the piped error has %d lines, want 2: %s", lines, piped)
+	}
+	p := startOnTerminal(t, 40, columns, harness.ParleyCommand(t, dir, "status"))
+	p.end()
+	harness.WantText(t, p.words(), strings.Join(strings.Fields(string(piped)), " "))
+	if !strings.Contains(p.output, `"parley up north south isle"`) {
+		t.Errorf("the command was split: %s", p.output)
+	}
+	for line := range strings.SplitSeq(p.output, "\n") {
+		if len(line) > columns {
+			t.Errorf("%q is wider than the terminal", line)
+		}
+	}
+}

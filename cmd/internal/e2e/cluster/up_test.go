@@ -367,7 +367,7 @@ func TestOneCapitalHangs(t *testing.T) {
 
 	sendSignal(t, configOf(c, "moscow"), sigStop) // the leader
 	wantTruce("plans")
-	if out := runOnCluster(2, "chair", "moscow"); !strings.Contains(out, "moscow's node is down") {
+	if out := runOnCluster(2, "chair", "moscow"); !strings.Contains(out, "moscow's node is not responding") {
 		t.Errorf("parley chair does not report that moscow is down: %s", out)
 	}
 	if _, stderr := harness.RunParley(t, 0, "up", "--data", folder, "--detach"); !strings.Contains(stderr, "moscow is running but not responding") {
