@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/node/textfile"
 )
 
 // The time of the conference is the latest time that the clocks of a majority of the voters have
@@ -59,7 +59,7 @@ func (c ClocksOff) Describe() (sentences []string) {
 		if c.Unsure {
 			cure = "no majority of the clocks agrees, so that time may be wrong. Check the clocks of all machines"
 		}
-		sentence := fmt.Sprintf("%s's clock is %s %s cluster time: %s", id, duration.Text(by.Abs()), side, cure)
+		sentence := fmt.Sprintf("%s's clock is %s %s cluster time: %s", id, textfile.Duration(by.Abs()), side, cure)
 		sentences = append(sentences, sentence)
 	}
 	return sentences

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node/internal/fault"
 	"github.com/parley-sim/parley/node/storage"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/node/textfile"
 )
 
 // Links carries all messages between capitals except Raft's own.
@@ -137,7 +137,7 @@ func decodeRequest(body []byte) (*request, error) {
 		return nil, fmt.Errorf("invalid hop limit %d in the request; expected 0 to %d", q.Hops, maxHops)
 	case q.Wait <= 0 || q.Wait > maxWait:
 		return nil, fmt.Errorf("invalid timeout %v in the request; expected a positive duration of at most %v",
-			duration.Text(q.Wait), duration.Text(maxWait))
+			textfile.Duration(q.Wait), textfile.Duration(maxWait))
 	case !slices.Contains(kinds, q.Kind):
 		return nil, fmt.Errorf("unknown request kind %.32q; run the same version of Parley on every node", q.Kind)
 	case q.Kind == kindSubmit && len(q.Move) == 0:

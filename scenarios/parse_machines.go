@@ -3,7 +3,7 @@ package scenarios
 import (
 	"time"
 
-	"github.com/parley-sim/parley/internal/duration"
+	"github.com/parley-sim/parley/node/textfile"
 )
 
 // Machines are Raft's settings for a scenario. If the file does not have a setting about snapshots,
@@ -45,7 +45,7 @@ func (p *parser) raftTime(v value, shortest, longest time.Duration) time.Duratio
 			quote(v.text))
 	} else if d < shortest || d > longest {
 		p.reject(v, "expected a duration from %v to %v, got %v",
-			duration.Text(shortest), duration.Text(longest), duration.Text(d))
+			textfile.Duration(shortest), textfile.Duration(longest), textfile.Duration(d))
 	}
 	return d
 }

@@ -14,10 +14,10 @@ import (
 	"github.com/hashicorp/raft"
 	"go.uber.org/zap"
 
-	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/internal/fault"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/node/textfile"
 )
 
 // submit answers POST /v1/moves.
@@ -265,7 +265,7 @@ func (f *Fault) Validate() error {
 	delay, err := time.ParseDuration(f.By)
 	if f.Do != FaultSlow && f.By != "" || f.Do == FaultSlow && (err != nil || delay < 0 || delay > maxDelay) {
 		return fmt.Errorf(`by: invalid value %.32q; "slow" needs a delay such as 200ms (at most %v), `+
-			`and other faults must omit "by"`, f.By, duration.Text(maxDelay))
+			`and other faults must omit "by"`, f.By, textfile.Duration(maxDelay))
 	}
 	if f.Rate < 0 || f.Rate > 1 || f.Do != FaultDrop && f.Rate != 0 {
 		return fmt.Errorf(`rate: invalid value %v; "drop" needs a number from 0 to 1, and other faults must omit "rate"`, f.Rate)

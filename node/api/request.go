@@ -18,8 +18,8 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/textfile"
 )
 
 // request is a client's request. If its route allows the query ?wait=5s, the request's context ends
@@ -83,7 +83,7 @@ func (r *request) wait(l *Limits) time.Duration {
 	d, err := time.ParseDuration(v)
 	if err != nil || d <= 0 || d > l.MaxWait {
 		r.refuse("invalid wait %.64q; expected a positive duration of at most %v, such as 5s",
-			v, duration.Text(l.MaxWait))
+			v, textfile.Duration(l.MaxWait))
 	}
 	return d
 }

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/parley-sim/parley/internal/duration"
+	"github.com/parley-sim/parley/node/textfile"
 )
 
 // Options are the settings of a measurement.
@@ -46,7 +46,7 @@ func (o *Options) Validate() error {
 	case o.Through == Followers && o.Capitals == 1:
 		return errors.New("--through followers needs --capitals 2 or more")
 	case o.Time < time.Millisecond || o.Time > time.Hour:
-		return fmt.Errorf("--time must be a duration from 1ms to 1h, not %s", duration.Text(o.Time))
+		return fmt.Errorf("--time must be a duration from 1ms to 1h, not %s", textfile.Duration(o.Time))
 	}
 	return nil
 }

@@ -13,9 +13,9 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promauto"
 	"go.uber.org/zap"
 
-	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/textfile"
 )
 
 // progressInterval is the time between two log messages while a capital reads its record.
@@ -58,7 +58,7 @@ func (h *Host) logProgress() (stop func()) {
 				return
 			case <-time.After(progressInterval):
 				h.log.Info(fmt.Sprintf("this node is still reading its record: %d moves after %v",
-					h.startup.moves.Load(), duration.Text(time.Since(began).Round(time.Second))))
+					h.startup.moves.Load(), textfile.Duration(time.Since(began).Round(time.Second))))
 			}
 		}
 	})

@@ -16,10 +16,10 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/textfile"
 )
 
 // Time limits. They are long, because the machine may be busy.
@@ -114,7 +114,7 @@ func (c *Conference) startIdle(ctx context.Context, idle []*Config, s StartOptio
 		}
 		p.all = append(p.all, process{one, config})
 	}
-	tooLate := fmt.Errorf("the node was not ready after %s", duration.Text(startTime))
+	tooLate := fmt.Errorf("the node was not ready after %s", textfile.Duration(startTime))
 	ctx, cancel := context.WithTimeoutCause(ctx, startTime, tooLate)
 	defer cancel()
 	for _, one := range p.all {
@@ -231,7 +231,7 @@ func (p *Processes) Stop() error {
 func (c *Conference) AwaitWritable(ctx context.Context) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, startTime,
 		fmt.Errorf("the record cannot be written: no leader was elected, or the cluster was not created, within %s",
-			duration.Text(startTime)))
+			textfile.Duration(startTime)))
 	defer cancel()
 	client, err := c.Client()
 	if err != nil {

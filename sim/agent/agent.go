@@ -21,8 +21,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/textfile"
 )
 
 // Limits are the limits for a program, in real time and in bytes.
@@ -231,10 +231,10 @@ func (a *Agent) writeAndRead(line []byte, limit time.Duration) answer {
 	}
 	if a.spent+limit >= a.limits.Total {
 		return answer{err: fmt.Errorf("the program took more than %v in total to respond; to allow more time, "+
-			`use "parley run --patience"`, duration.Text(a.limits.Total))}
+			`use "parley run --patience"`, textfile.Duration(a.limits.Total))}
 	}
 	return answer{err: fmt.Errorf("the program did not respond within %v; it must end each response with a newline and flush "+
-		`its output. To allow more time, use "parley run --patience"`, duration.Text(limit))}
+		`its output. To allow more time, use "parley run --patience"`, textfile.Duration(limit))}
 }
 
 // spareLine closes the program's input, and returns an error if a line comes before its output ends.

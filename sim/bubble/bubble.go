@@ -37,7 +37,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/parley-sim/parley/internal/duration"
+	"github.com/parley-sim/parley/node/textfile"
 )
 
 // DefaultWatchdog is the real time without progress after which Run gives up by default.
@@ -123,7 +123,7 @@ func Run(opts Options, f func()) error {
 		}
 	}
 	return fmt.Errorf("no progress for %v of real time. This computer may be too busy; close other programs, and try again\n\n%s",
-		duration.Text(timeout), goroutines())
+		textfile.Duration(timeout), goroutines())
 }
 
 // watchdogTicks is how often Run checks for progress during the time in Options.Watchdog. If the

@@ -27,10 +27,10 @@ import (
 
 	"go.uber.org/zap"
 
-	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/storage"
+	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/check"
 	"github.com/parley-sim/parley/sim/network"
@@ -125,7 +125,7 @@ func (w *cluster) Open() error {
 			return w.Err()
 		case time.Now().After(deadline):
 			return fmt.Errorf("the nodes did not form a cluster within %v; this computer may be too busy. Try again",
-				duration.Text(foundingTimeout))
+				textfile.Duration(foundingTimeout))
 		case !host.Pause(w.run.Context, foundingPause):
 			return context.Cause(w.run.Context)
 		}

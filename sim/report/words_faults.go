@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/internal/duration"
+	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
@@ -376,7 +376,7 @@ func (w Words) targets(f *scenarios.Fault) string {
 	case f.LosesEntries:
 		s += ", only for log entries"
 	case f.By != 0:
-		s += " by " + duration.Text(f.By)
+		s += " by " + textfile.Duration(f.By)
 	case f.Rate != 0:
 		s += fmt.Sprintf(" (%.3g%%)", f.Rate*100)
 	}

@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -21,7 +21,7 @@ import (
 func Impairment(f api.Fault) string {
 	if f.Do == api.FaultSlow {
 		if delay, err := time.ParseDuration(f.By); err == nil {
-			return "delayed by " + duration.Text(delay)
+			return "delayed by " + textfile.Duration(delay)
 		}
 		return "delayed by " + f.By
 	}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/internal/duration"
+	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
@@ -89,7 +89,7 @@ func CheckValue[T any](name, allowed string, test func(T) bool) func(*cli.Contex
 		}
 		got := fmt.Sprint(value)
 		if d, isDuration := any(value).(time.Duration); isDuration {
-			got = duration.Text(d)
+			got = textfile.Duration(d)
 		}
 		return Usagef("--%s: expected %s, got %s", name, allowed, got)
 	}
@@ -104,7 +104,7 @@ func CountFlag(name, usage string, defaultValue, limit int, defaultText string) 
 
 // TimeFlag returns a flag for a duration, which must be more than 0.
 func TimeFlag(name, usage string, defaultValue time.Duration) cli.Flag {
-	return &cli.DurationFlag{Name: name, Usage: usage, Value: defaultValue, DefaultText: duration.Text(defaultValue),
+	return &cli.DurationFlag{Name: name, Usage: usage, Value: defaultValue, DefaultText: textfile.Duration(defaultValue),
 		Action: CheckValue(name, "a positive duration such as 30s", func(d time.Duration) bool { return d > 0 })}
 }
 

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/internal/duration"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/scenarios"
 )
 
@@ -58,7 +58,7 @@ func fault(f *scenarios.Fault, at terms.Duration) mapping {
 func Fault(f *scenarios.Fault) string {
 	var keys mapping
 	keys.add(word(f.Kind), cmp.Or(listOf(f.Sides, words), links(f.Links), targets(f), "everything"))
-	keys.add("by", only(f.By > 0, duration.Text(f.By)))
+	keys.add("by", only(f.By > 0, textfile.Duration(f.By)))
 	keys.add("rate", only(f.Rate > 0, strconv.FormatFloat(100*f.Rate, 'g', 5, 64)+"%"))
 	return strings.Join(keys, ", ")
 }

@@ -16,7 +16,6 @@ import (
 // "node/..." is node and all below it, "ours" is any package of Parley, "libraries" is any other
 // outside the standard library, and "-" before a pattern takes packages out again.
 var layers = []struct{ who, mustNotImport, why string }{
-	{"internal/...", "ours", "every layer may use these"},
 	{"node/...", "scenarios/... sim/... cmd/...", "a capital knows no scenarios"},
 	{"scenarios/...", "node/... -node/terms -node/textfile sim/... cmd/...", "a file says nothing of how it is played"},
 	{"sim/...", "cmd/...", "the simulator knows no command line"},
@@ -33,8 +32,8 @@ var layers = []struct{ who, mustNotImport, why string }{
 
 	{"scenarios/internal/... scenarios/lessons", "ours -node/terms -node/textfile -scenarios/internal/lazy", "they do not know what a scenario's keys mean"},
 	{"sim/bubble sim/network sim/report/text sim/report/htmlfile sim/internal/sheet sim/internal/analyst/document sim/internal/grown",
-		"ours -node/textfile -internal/duration", "these know no scenarios"},
-	{"sim/agent", "ours -node/child -node/textfile -internal/duration", "it does not know what a program says"},
+		"ours -node/textfile", "these know no scenarios"},
+	{"sim/agent", "ours -node/child -node/textfile", "it does not know what a program says"},
 	{"sim/check", "ours -node/terms", "it checks a run independently"},
 	{"sim/policy sim/internal/core/bargain", "ours -node/terms -scenarios -sim/policy", "a capital decides without nodes, and without the limits of others"},
 	{"sim", "sim/report/... sim/analysis/... sim/internal/... -sim/internal/core/...", "playing is apart from reporting and analysis"},
@@ -109,7 +108,7 @@ func inCell(cell, path string) (found bool) {
 func goList(t *testing.T, flags ...string) []byte {
 	t.Helper()
 	// go test keeps a result until a file or folder changes that the test itself has read.
-	for _, top := range []string{"cmd", "internal", "node", "scenarios", "sim"} {
+	for _, top := range []string{"cmd", "node", "scenarios", "sim"} {
 		err := filepath.WalkDir("../../../"+top, func(_ string, _ fs.DirEntry, err error) error { return err })
 		if err != nil {
 			t.Fatal(err)

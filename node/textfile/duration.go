@@ -1,14 +1,14 @@
-// Package duration writes spans of real time for people. It knows nothing of a scenario's time.
-package duration
+package textfile
 
 import (
 	"strings"
 	"time"
 )
 
-// Text is like [time.Duration.String], but leaves out trailing units that are zero: "1m", not "1m0s".
+// Duration writes a span of real time for a file or a message. It is like [time.Duration.String], but leaves out
+// trailing units that are zero: "1m", not "1m0s".
 // [time.ParseDuration] reads the result.
-func Text(d time.Duration) string {
+func Duration(d time.Duration) string {
 	text := d.String()
 	if d == 0 || d%time.Minute != 0 {
 		return text
