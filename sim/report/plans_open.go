@@ -82,7 +82,7 @@ func (w Words) waitLines(p *account.Plan, failed []string) []Line {
 		return nil
 	}
 	ends := []string{"when the plan gets the votes that it needs"}
-	if o.waitsForAll && o.hasEnough {
+	if o.waitsForAll {
 		ends = []string{"when all have voted"}
 	}
 	if len(o.missed) > 0 {

@@ -20,10 +20,11 @@ func TestOpenVoteSaysWhatItWaitsFor(t *testing.T) {
 	for name, c := range map[string]struct{ procedure, steps, want string }{
 		"a capital without a veto": {veto, north, `awaits all votes.* enough consents so far, but the vote is waiting ` +
 			`for South. It waits even for capitals without a veto. There is no deadline.*all have voted.*"call" move\.`},
-		"a deadline":    {veto + ", window: 40d", north, "waiting for South.*at the deadline"},
-		"named callers": {veto + ", callers: isle", north, "when Isle closes the vote"},
-		"consensus":     {"rule: consensus", north, "enough consents so far, but the vote is waiting for South. There"},
-		"unanimity":     {"rule: unanimous", north, "Open The vote is waiting for South.*the plan would fail"},
+		"too few consents": {veto, "at: 1d, say: Wait, by: north", "The wait ends when all have voted"},
+		"a deadline":       {veto + ", window: 40d", north, "waiting for South.*at the deadline"},
+		"named callers":    {veto + ", callers: isle", north, "when Isle closes the vote"},
+		"consensus":        {"rule: consensus", north, "enough consents so far, but the vote is waiting for South. There"},
+		"unanimity":        {"rule: unanimous", north, "Open The vote is waiting for South.*the plan would fail"},
 		"a majority": {"rule: majority", "at: 1d, say: Wait, by: north",
 			"waiting for more consents, which North and South can give"},
 		"a veto": {veto, "at: 1d, veto: truce, by: north", "cannot pass unless it is amended.*also waiting for South"},

@@ -72,6 +72,7 @@ func TestAClickedMoveIsInTheLiveLogs(t *testing.T) {
 	for second, commit := range []uint64{index - 1, index + 20} {
 		for _, c := range l.capitals {
 			at := l.charter.Start.Time().Add(time.Duration(second+1) * time.Second)
+			l.SetStatus(c.ID, Machine{Answers: true, Role: "Follower", RaftTerm: 2, Leader: "isle", Applied: uint64(second + 1)}, at)
 			l.SetLog(&node.Log{Capital: c.ID, CommitIndex: commit, Entries: entries[:commit]}, at)
 		}
 	}
@@ -80,6 +81,7 @@ func TestAClickedMoveIsInTheLiveLogs(t *testing.T) {
 	clickOn(p, ".timeline .move", "")
 	p.Await(textOf(".live-state b") + ` === "The past"`)
 	mustShow(t, p, ".logs", committed)
+	p.Await(`document.querySelector("tr.now").textContent.includes("applied by all")`) // as the logs say
 	if !browser.Eval[bool](p, fmt.Sprintf(`%s.split(/\s+/).includes("%d")`, textOf(".logs .indexes"), index)) {
 		t.Errorf("the logs have no column %d: %s", index, browser.Eval[string](p, textOf(".logs .indexes")))
 	}

@@ -168,7 +168,7 @@ export class Column {
     const drawn = this.pinned ?? (plan ?? run.plansAt(Infinity)[0])?.plan;
     this.timeline.show(exact, drawn, plans);
     this.machines?.showLogs(this.timeline.frame?.roomForLogs);
-    this.record?.show(exact);
+    this.record?.show(exact, this.machines?.logsTime());
     this.inForce.show(run, isLast ? Infinity : run.moves(exact.t));
     this.did.hidden = this.verdicts.hidden = !isLast; // they tell of the whole run
     this.showReasons(plan, run.pledges.at(run.moves(moment.t)));

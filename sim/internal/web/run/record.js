@@ -55,15 +55,22 @@ export class Record {
     }
   }
 
-  /** show draws a moment. Out of sight, the table waits until the slider rests, because its squares take long to paint. */
-  show({ t }) {
+  /**
+   * show draws a moment. Out of sight, the table waits until the slider rests, because its squares take long to paint.
+   * @param {{t: number}} moment
+   * @param {number} [logsTime] the squares must agree with the logs that the page shows
+   */
+  show({ t }, logsTime = t) {
     clearTimeout(this.waiting);
-    if (this.seen) this.draw(t);
-    else this.waiting = setTimeout(() => this.draw(t), REST);
+    if (this.seen) this.draw(t, logsTime);
+    else this.waiting = setTimeout(() => this.draw(t, logsTime), REST);
   }
 
-  /** @param {number} t */
-  draw(t) {
+  /**
+   * @param {number} t
+   * @param {number} logsTime
+   */
+  draw(t, logsTime) {
     const { run } = this;
     const k = run.moves(t);
     for (const { dots } of this.rows) {
@@ -72,7 +79,7 @@ export class Record {
     const touched = new Set();
     run.capitals.forEach((_, c) => {
       for (const [have, track, name] of [[this.stored, run.stored[c], "s"], [this.applied, run.applied[c], "a"]]) {
-        const n = Math.min(track.at(t), this.rows.length);
+        const n = Math.min(track.at(logsTime), this.rows.length);
         const [low, high] = [Math.min(n, have[c]), Math.max(n, have[c])];
         for (let i = low; i < high; i++) {
           this.rows[i].dots.children[c].classList.toggle(name, i < n);

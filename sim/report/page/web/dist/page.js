@@ -1739,8 +1739,12 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     }
     /** showLogs draws the logs at the moment of the last call of show. height is the px that the first screen has for their rows. */
     showLogs(height = Infinity) {
+      this.logs?.change({ t: this.logsTime(), index: this.liveIndex(), height });
+    }
+    /** logsTime returns the time of the logs that are shown. At a move on a live page, it is later than the move. */
+    logsTime() {
       const index = this.liveIndex();
-      this.logs?.change({ t: index ? this.seenCommitted(index) : this.moment.t, index, height });
+      return index ? this.seenCommitted(index) : this.moment.t;
     }
     /** liveIndex returns the index of the move at which a live page stands, or 0. */
     liveIndex() {
@@ -2206,14 +2210,21 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         this.body.append(row2);
       }
     }
-    /** show draws a moment. Out of sight, the table waits until the slider rests, because its squares take long to paint. */
-    show({ t: t12 }) {
+    /**
+     * show draws a moment. Out of sight, the table waits until the slider rests, because its squares take long to paint.
+     * @param {{t: number}} moment
+     * @param {number} [logsTime] the squares must agree with the logs that the page shows
+     */
+    show({ t: t12 }, logsTime = t12) {
       clearTimeout(this.waiting);
-      if (this.seen) this.draw(t12);
-      else this.waiting = setTimeout(() => this.draw(t12), REST);
+      if (this.seen) this.draw(t12, logsTime);
+      else this.waiting = setTimeout(() => this.draw(t12, logsTime), REST);
     }
-    /** @param {number} t */
-    draw(t12) {
+    /**
+     * @param {number} t
+     * @param {number} logsTime
+     */
+    draw(t12, logsTime) {
       const { run } = this;
       const k = run.moves(t12);
       for (const { dots } of this.rows) {
@@ -2222,7 +2233,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const touched = /* @__PURE__ */ new Set();
       run.capitals.forEach((_, c) => {
         for (const [have, track, name] of [[this.stored, run.stored[c], "s"], [this.applied, run.applied[c], "a"]]) {
-          const n = Math.min(track.at(t12), this.rows.length);
+          const n = Math.min(track.at(logsTime), this.rows.length);
           const [low, high] = [Math.min(n, have[c]), Math.max(n, have[c])];
           for (let i = low; i < high; i++) {
             this.rows[i].dots.children[c].classList.toggle(name, i < n);
@@ -6742,7 +6753,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const drawn = this.pinned ?? (plan ?? run.plansAt(Infinity)[0])?.plan;
       this.timeline.show(exact, drawn, plans);
       this.machines?.showLogs(this.timeline.frame?.roomForLogs);
-      this.record?.show(exact);
+      this.record?.show(exact, this.machines?.logsTime());
       this.inForce.show(run, isLast ? Infinity : run.moves(exact.t));
       this.did.hidden = this.verdicts.hidden = !isLast;
       this.showReasons(plan, run.pledges.at(run.moves(moment.t)));
