@@ -511,3 +511,19 @@ func TestExampleWithFaultsClaimsNoOutcome(t *testing.T) {
 	}
 	t.Error("the examples lack the lost veto")
 }
+
+// South can still join, so the deadline is not why its consent was refused.
+func TestAConsentToAnOldVersionIsNotCalledLate(t *testing.T) {
+	all := string(encoded(t, ask(t, newEngine(), "play", object{"text": `format: 2
+capitals: [north, south, isle]
+procedure: {rule: majority}
+plans: {truce: {terms: {buffer: 20 km}}}
+script:
+  - {at: day 1, propose: truce, by: isle}
+  - {at: day 2, amend: truce, set: {buffer: 10 km}, by: [isle, north]}
+  - {at: day 3, consent: truce, version: 1, by: south}
+`})))
+	if strings.Contains(all, "too late") || !strings.Contains(all, "refused: old version") {
+		t.Errorf("the page does not give the cause of the refusal:\n%s", all)
+	}
+}

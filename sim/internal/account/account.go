@@ -56,7 +56,7 @@ type Answer struct {
 	Refused  *terms.Entry // its last answer, which the rules refused
 	Withheld *sim.Played  // its step, which was meant for something that faults have kept from the record
 	Early    bool         // Refused came during an earlier stage
-	Late     bool         // Refused came after the stage had closed
+	Late     bool         // Refused came after the stage had closed, and was not refused for its version
 	Away     Absence
 	Undone   int     // the earlier version to which it had consented; 0 if there is none
 	PastNo   *PastNo // its last answer, if that was a no which no longer counts

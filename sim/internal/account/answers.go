@@ -132,7 +132,7 @@ func (b *Book) addTried(a *Answer, plan string, s *stage) {
 	a.Refused = t.refused
 	if s != nil && s.end != nil {
 		t = s.tried[a.Capital]
-		a.Late = t.refused == nil && a.Refused != nil
+		a.Late = t.refused == nil && a.Refused != nil && a.Refused.Result.Code != terms.RefusedVersion
 		a.Refused = cmp.Or(t.refused, a.Refused)
 	}
 	isLaterStage := s != nil && s.previous != nil
