@@ -33,6 +33,9 @@ func (n *Node) Moves() int {
 	return int(n.applied)
 }
 
+// IsReplaying reports whether the node has restarted, and has not applied all the moves again that it had before.
+func (n *Node) IsReplaying() bool { return n.Role != "" && n.applied < n.before.applied }
+
 func (n *Node) hasOnlyDisk() bool { return n.Role == "" && (len(n.log) > 0 || n.snapshot > 0) }
 
 // Moment has the nodes of a run after all that happens at one time.
@@ -111,6 +114,17 @@ func (n *Node) take(e *sim.Event) {
 	case sim.EventCompacted, sim.EventStored: // a stand-in is not the entry
 		maps.DeleteFunc(n.log, func(i, _ uint64) bool { return e.First <= i && i <= e.Index })
 	}
+}
+
+// Stored returns how many moves of the record a capital's node has in its log or snapshot, applied or not.
+func (m *Moment) Stored(capital string) int {
+	n := m.Nodes[capital]
+	has := func(e *terms.Entry) bool { return e.Index <= n.snapshot || n.log[e.Index] == e.RaftTerm }
+	moves := n.Moves()
+	for moves < len(m.record) && has(&m.record[moves]) {
+		moves++
+	}
+	return moves
 }
 
 // Log returns the Raft log of a capital's node, as a real one would send it.

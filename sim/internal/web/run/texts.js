@@ -5,7 +5,7 @@ import { crosses } from "../labels.js";
 import { place } from "./layout.js";
 
 /** @import {Geometry} from "./drawing.js" */
-/** @import {PlanText, Run} from "./types.js" */
+/** @import {Band, PlanText, Run, Span} from "./types.js" */
 /** @typedef {{plan?: string, version?: number}} Which */
 
 /**
@@ -44,6 +44,25 @@ function around(box, marks) {
   return holes.length ? `path(evenodd, "${withOutline}${holes.join("")}")` : "";
 }
 
+/** @param {Span} span */
+function versionOf({ version, kind }) {
+  return `version ${version}, ${kind.replace("-", " ")}`;
+}
+
+/**
+ * copyOf says what the node of a band has.
+ * @param {Run} run
+ * @param {Span & Partial<Band>} band
+ */
+function copyOf(run, band) {
+  if (band.stored) {
+    const stored = `stored version ${band.stored}, but has not applied it${band.restarted ? " since its restart" : ""}`;
+    return band.version ? `${stored}. It has applied ${versionOf(band)}` : stored;
+  }
+  if (band.version) return versionOf(band);
+  return run.live ? "not applied this plan" : "no copy of this plan";
+}
+
 export class Texts {
   /** @param {boolean} hasBar false if another page takes the clicks on the bar */
   constructor(hasBar) {
@@ -66,8 +85,8 @@ export class Texts {
     const all = [...parts, ...bands, ...values.filter(({ box }) => box.right > box.left)];
     all.forEach(({ span, lane, box, name }, i) => {
       const button = this.buttons.children[i] ?? this.buttons.appendChild(h("button.opens-text", { type: "button" }));
-      const held = span.version ? `version ${span.version}, ${span.kind.replace("-", " ")}` : "no copy of this plan";
-      const title = lane ? `${lane.name}'s node has ${held}` : `Terms of ${name ? `version ${span.version}` : held}`;
+      const version = name ? `version ${span.version}` : versionOf(span);
+      const title = lane ? `${lane.name}'s node has ${copyOf(run, span)}` : `Terms of ${version}`;
       button.setAttribute("aria-label", name ? `${name}. ${title}` : title);
       button.title = name ?? "";
       place(button, box);

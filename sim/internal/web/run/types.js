@@ -12,7 +12,7 @@
  *   holdsBack?: boolean, unseen?: boolean, setsOff?: number[], told?: Step, wait?: number}} Mark
  */
 /** @typedef {{plan: string, at: number, stage: string, opened: number, superseded?: boolean}} Deadline */
-/** @typedef {Span & {lane: number}} Band */
+/** @typedef {Span & {lane: number, stored?: number, restarted?: boolean}} Band */
 /**
  * @typedef {{plan: string, version: number, articles: string[], provisions?: string[], changed?: string[],
  *   terms?: [string, string, string][]}} PlanText
