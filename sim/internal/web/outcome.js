@@ -37,7 +37,7 @@ export class Outcome {
     this.say(moment);
   }
 
-  /** @param {{opening?: string, headline?: string, reason?: string}} words opening is what the badge says, too */
+  /** @param {{opening?: string, headline?: string | unknown[], reason?: string}} words opening is what the badge says, too */
   say({ opening, headline, reason }) {
     const forScreenReaders = h("span.sr", {}, opening && `${opening} `);
     patch(this.headline, [forScreenReaders, h("span", {}, headline)]);

@@ -81,8 +81,27 @@ script: [{at: day 1, propose: truce, by: host}]`
 	}
 }
 
-func TestAResultSaysThatItIsOneOfSeveral(t *testing.T) {
-	p := browser.Open(t, savePage(t, "", playLibrary(t, "points-28")), 1280, 800, false)
-	p.Await(textsOf(".lead") + `.startsWith("The European version: ")`)
+func TestTheHeadlineHasALineForEachPlan(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south]
+procedure: {rule: unanimous, window: 2d}
+plans: {a: {title: A}, b: {title: B}, c: {title: C}, d: {title: D}, e: {title: E}}
+script:
+  - {at: day 1, propose: a, by: north}
+  - {at: day 1, propose: b, by: north}
+  - {at: day 1, propose: c, by: north}
+  - {at: day 1, propose: d, by: north}
+  - {at: day 1, propose: e, by: north}
+  - {at: day 2, consent: a, by: south}
+  - {at: day 2, object: b, by: south}`
+	p := browser.Open(t, savePage(t, "", play(t, "plans.yaml", []byte(file))), 1280, 800, false)
+	for chosen, third := range map[string]string{"a": "C", "d": "D"} {
+		browser.Eval[int](p, `document.querySelector('.plan-name[data-plan="`+chosen+`"]').click(); 0`)
+		want := `^A: adopted\. Both consented\.\nB: rejected\. .*South objected.*\n` + third + `: lapsed\. .*South.*\n` +
+			`2 more plans: 2 lapsed\.$`
+		if got := strings.TrimSpace(browser.Eval[string](p, textOf("h1"))); !regexp.MustCompile(want).MatchString(got) {
+			t.Errorf("with %s chosen, the headline is %q, want %q", chosen, got, want)
+		}
+	}
 	p.Await(`document.querySelector(".verdict .badge").hidden`)
 }

@@ -34,7 +34,7 @@ func TestPlansAndMachines(t *testing.T) {
 		t.Errorf("the list of the plans is %q, want it to begin with %q", got, want)
 	}
 	browser.Eval[int](p, `(document.querySelectorAll(".plan-list button")[1].click(), 0)`)
-	if got := browser.Eval[string](p, textOf(".outcome")) + browser.Eval[string](p, textOf(".reasons")); !strings.Contains(got, "seabed: Vetoed") || !strings.Contains(got, "Paris vetoes the plan, citing") {
+	if got := browser.Eval[string](p, textOf(".outcome")) + browser.Eval[string](p, textOf(".reasons")); !strings.Contains(got, "seabed: vetoed. Paris vetoed.") || !strings.Contains(got, "Paris vetoes the plan, citing") {
 		t.Errorf("the outcome of the second plan is %q, want vetoed and the reason", got)
 	}
 	if got := browser.Eval[string](p, textOf(".did")); !strings.Contains(got, "15 nodes, 1 election") || strings.Contains(got, "veto") {

@@ -40,9 +40,6 @@ func TestPagesOfTheLibraryTellTheRecord(t *testing.T) {
 					t.Errorf("%s is worded as a hypothesis: %s", v.ID, top)
 				}
 				headline := browser.Eval[string](p, textsOf("h1"))
-				if strings.Contains(headline, " plans: ") { // it only counts them
-					headline = browser.Eval[string](p, textOf(".lead"))
-				}
 				if _, own, isOneOfSeveral := strings.Cut(headline, w.Title(v.ID)+": "); isOneOfSeveral {
 					headline = own
 				}
@@ -75,7 +72,7 @@ script:
 `
 	for _, c := range []struct{ script, want, not string }{
 		{"{at: 1h, isolate: moscow}; {at: 2h, veto: a, by: moscow}; {at: 3d, heal: everything}; {at: 4d, propose: b, by: london}",
-			"a ! adopted · due to a fault .* a: adopted .* a: A partition isolated Moscow and kept its veto from counting", "b ! adopted ·"},
+			"a ! adopted · due to a fault .* a: adopted .* A partition isolated Moscow and kept its veto from counting", "b ! adopted ·"},
 		{"{at: 1h, veto: a, by: moscow}; {at: 2h, amend: a, set: {days: 5}, by: london}; {at: 3h, amend: a, set: {days: 2}, by: london}",
 			"Moscow silent, counted as consent it had vetoed version 1 .* for Moscow: it had vetoed version 1, which has the same terms", "fault"},
 		{"{at: 1h, isolate: moscow}; {at: 2h, consent: a, by: moscow}; {at: 3h, veto: a, by: moscow}",

@@ -1,7 +1,7 @@
 // What stands above the timeline: the result, and what the scenario is about. It keeps one
 // height at all moments of a run, so that the timeline stays where it is.
 
-import { h, patch } from "../dom.js";
+import { count, h, patch } from "../dom.js";
 import { Outcome } from "../outcome.js";
 
 /** @typedef {import("./types.js").Plan} Plan */
@@ -59,7 +59,8 @@ export class Head {
     const largest = SIZES.map((size) => shown.map(size)).map((sizes) => states[sizes.indexOf(Math.max(...sizes))]);
     const probes = [...new Set(largest)].map((plan) => {
       const outcome = new Outcome(!run.live, aboutOf(run));
-      outcome.show(stateOf(plan, run, run.plansAt(Infinity)));
+      const plans = run.plansAt(Infinity).map((/** @type {Plan} */ last) => (last.plan === plan?.plan ? plan : last));
+      outcome.show(stateOf(plan, run, plans));
       outcome.reason.after(h("p.needs", {}, ruleOf(plan, run)));
       return h("div", {}, outcome.el);
     });
@@ -124,10 +125,18 @@ export function leadsWithReason(plan, run) {
  * @param {Run} run
  */
 function leadOf(plan, run) {
-  const isOfOtherCause = plan.byFault || plan.outcome === "adopted" || plan.outcome === "withdrawn"; // so the headline names no veto
-  const standing = isOfOtherCause && plan.standingVetoes;
+  const standing = untoldVetoes(plan);
   if (leadsWithReason(plan, run)) return joined(plan.reason, standing, plan.endedVetoes);
   return joined(standing, plan.yielded || plan.endedVetoes, !run.political && plan.harmless);
+}
+
+/**
+ * untoldVetoes returns the standing vetoes of a plan whose headline gives another cause.
+ * @param {Plan} plan
+ */
+function untoldVetoes(plan) {
+  const isOfOtherCause = plan.byFault || plan.outcome === "adopted" || plan.outcome === "withdrawn";
+  return isOfOtherCause && plan.standingVetoes;
 }
 
 /** @param {...unknown} sentences */
@@ -160,20 +169,63 @@ function stateOf(plan, run, plans) {
   if (!plan) return { ...run.before, badge: "", reason: leadOf(run.before, run) };
   const reason = leadOf(plan, run);
   if (run.plans.size < 2) return { ...plan, headline: plan.why, reason };
-  const own = joined(plans.length > MOST_PLANS && plan.opening, plan.why, reason);
-  const vetoed = plans.filter((other) => other.plan !== plan.plan && (other.endedVetoes || other.standingVetoes));
-  const others = vetoed.length > MOST_PLANS ? [`${vetoed.length} other plans had vetoes.`]
-    : vetoed.map((other) => joined(`${other.title}:`, other.standingVetoes, other.endedVetoes));
-  return { headline: resultsOf(plans), reason: joined(own && `${plan.title}: ${own}`, ...others) };
+  const listed = listedOf(plans, plan);
+  const rest = plans.filter((other) => !listed.includes(other));
+  const more = rest.length > 0 && h("span.plan-line", {}, countOf(rest));
+  const own = reason !== causeOf(plan) && reason;
+  const lead = joined(own && `${plan.title}: ${own}`, ...otherVetoes(plans, plan, listed));
+  return { headline: [listed.map(lineOf), more], reason: lead };
 }
 
 /**
- * resultsOf lists the results of a few plans, and counts those of more.
+ * listedOf returns the plans that get a line: the one that is shown, those that a fault has decided, and the first ones.
+ * @param {Plan[]} plans
+ * @param {Plan} shown
+ */
+function listedOf(plans, shown) {
+  const ranked = [shown, ...plans.filter(({ byFault }) => byFault), ...plans].map(({ plan }) => plan);
+  const ids = [...new Set(ranked)].slice(0, MOST_PLANS);
+  return plans.filter(({ plan }) => ids.includes(plan));
+}
+
+/** @param {Plan} plan */
+function resultOf({ result, byFault }) {
+  return byFault ? `${result} (${byFault})` : result;
+}
+
+/**
+ * causeOf says who or what has decided a plan. A collapse has only its reason.
+ * @param {Plan} plan
+ */
+function causeOf({ why, reason }) {
+  return why || reason;
+}
+
+/** @param {Plan} plan */
+function lineOf(plan) {
+  return h("span.plan-line", {}, h("b", {}, `${plan.title}: ${resultOf(plan)}.`), ` ${causeOf(plan)} `);
+}
+
+/**
+ * countOf counts the results of the plans that have no line.
  * @param {Plan[]} plans
  */
-function resultsOf(plans) {
-  const results = plans.map(({ result, byFault }) => (byFault ? `${result} (${byFault})` : result));
-  if (plans.length <= MOST_PLANS) return plans.map(({ title }, i) => `${title}: ${results[i]}.`).join(" ");
+function countOf(plans) {
+  const results = plans.map(resultOf);
   const counts = [...new Set(results)].map((result) => `${results.filter((other) => other === result).length} ${result}`);
-  return `${plans.length} plans: ${counts.join("; ")}.`;
+  return `${count(plans.length, "more plan")}: ${counts.join("; ")}.`;
+}
+
+/**
+ * otherVetoes tells of the vetoes on the other plans that the headline does not name.
+ * @param {Plan[]} plans
+ * @param {Plan} shown
+ * @param {Plan[]} listed
+ */
+function otherVetoes(plans, shown, listed) {
+  const vetoesOf = (/** @type {Plan} */ plan) =>
+    joined(listed.includes(plan) ? untoldVetoes(plan) : plan.standingVetoes, plan.endedVetoes);
+  const vetoed = plans.filter((other) => other.plan !== shown.plan && vetoesOf(other));
+  if (vetoed.length > MOST_PLANS) return [`${vetoed.length} other plans had vetoes.`];
+  return vetoed.map((other) => `${other.title}: ${vetoesOf(other)}`);
 }
