@@ -20,6 +20,7 @@ type choice struct {
 type planChoice struct {
 	choice
 	Votes []voteHandle `json:"votes"` // one for each stage
+	Terms []string     `json:"terms"` // the ids of those in its first version
 }
 
 type termChoice struct {
@@ -49,7 +50,11 @@ func (q *question) planChoices() []planChoice {
 		if byProcedure[procedure] == nil {
 			byProcedure[procedure] = q.voteHandles(plan.ID, words)
 		}
-		all = append(all, planChoice{choice{plan.ID, words.Title(plan.ID)}, byProcedure[procedure]})
+		ids := []string{}
+		for _, x := range plan.Draft.Terms {
+			ids = append(ids, x.Term)
+		}
+		all = append(all, planChoice{choice{plan.ID, words.Title(plan.ID)}, byProcedure[procedure], ids})
 	}
 	return all
 }

@@ -82,12 +82,35 @@ func TestWhichPlanIsProposed(t *testing.T) {
 		"{truce: {terms: {length: 30d}, lasts: length}}":              "Plan 2, terms: {length: 30d}, lasts: length}",
 		"{truce: {working: true, terms: {zone: wide}}}":               "plan-2: {title: Plan 2}",
 		"{truce: {title: North red line, terms: {zone: wide}}}":       "plan-2: {title: Plan 2}",
-		"{truce: {}, spare: {}}":                                      "propose: spare",
+		"{truce: {}, spare: {}}":                                      "propose: plan-3",
 		"{truce: {}, secret: {working: true}}":                        "propose: plan-3",
 	} {
 		g := object{"do": "add", "verb": "propose", "plan": "truce", "capital": "south", "at": 3 * day}
 		answer := ask(t, newEngine(), "play", object{"text": truceHead + "plans: " + plans + "\n" + truceScript, "gesture": g})
 		wantParts(t, plans, fmt.Sprint(answer["text"], answer["error"]), want)
+	}
+}
+
+func TestANewProposalInheritsNothingOfARemovedOne(t *testing.T) {
+	const head = truceHead + "plans: {truce: {terms: {zone: wide}}, counter: {terms: {zone: thin}}}\n" + truceScript +
+		"  - {at: day 3, propose: counter, by: south}\n"
+	e := newEngine()
+	for _, votes := range []string{"", "  - {at: day 5, consent: counter, by: isle}\n"} {
+		removed := ask(t, e, "play", object{"text": head + votes, "gesture": object{"do": "remove", "step": 2}})
+		for selected, want := range map[string]string{"truce": "{title: Plan 3, terms: {zone: wide}}", "counter": "{title: Plan 3}"} {
+			g := object{"do": "add", "verb": "propose", "plan": selected, "newPlan": true, "capital": "north", "at": 3 * day}
+			answer := ask(t, e, "play", object{"text": removed["text"], "gesture": g})
+			wantParts(t, selected, fmt.Sprint(answer["text"]), want, "propose: plan-3", "!propose: counter")
+		}
+	}
+}
+
+func TestNamingAPlan(t *testing.T) {
+	const text = truceHead + "plans: {truce: {terms: {zone: wide}}, spare: {title: The rest}}\n" + truceScript
+	for title, want := range map[string]string{"Peace, now": `title: "Peace, now"`, "the rest": "already called"} {
+		g := object{"do": "turn", "step": 0, "verb": "propose", "title": title}
+		answer, err := try(t, newEngine(), "play", object{"text": text, "gesture": g})
+		wantParts(t, title, fmt.Sprint(answer["text"], err), want)
 	}
 }
 

@@ -112,7 +112,7 @@ func (q *question) givePlan(g *faultfile.Gesture) (note string, err error) {
 	}
 	g.Plan, q.Text = id, f.text
 	q.read(q.readings)
-	if selected.Working || len(selected.Draft.Terms) == 0 {
+	if !steps.LendsTerms(selected) || len(selected.Draft.Terms) == 0 {
 		return title + " was created with no terms.", nil
 	}
 	return fmt.Sprintf("%s was created with the terms of “%s”.", title, report.WordsIn(q.s).Title(selected.ID)), nil

@@ -43,6 +43,9 @@ type Gesture struct {
 	Citing []string `json:"citing"` // the terms that a veto or an objection cites; nil: they stay
 	Alone  bool     `json:"-"`      // for Turn and Remove: the step that ends the fault stays as it is
 
+	NewPlan bool   `json:"newPlan"` // a new proposal gets a copy of Plan, even if no step proposes that
+	Title   string `json:"title"`   // for Turn: names the plan of a proposal, and changes nothing else
+
 	Typed    string `json:"typed"`    // as the file would write it; "" takes a length away; for Add: in place of At
 	TypedFor string `json:"typedFor"` // for Add: in place of For
 
@@ -88,6 +91,9 @@ func (s Steps) Apply(g Gesture) (*Changed, error) {
 	case Remove:
 		return s.remove(g.Step, g.Alone)
 	case Turn:
+		if g.Title != "" {
+			return s.namePlan(g)
+		}
 		return s.turn(g)
 	case TypeAt, TypeFor, TypeAfter:
 		return s.typed(g)

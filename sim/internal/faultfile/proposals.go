@@ -2,6 +2,8 @@ package faultfile
 
 import (
 	"cmp"
+	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -12,37 +14,57 @@ import (
 
 // The terms of a proposal are those of its plan. So each proposal needs its own plan, which can change alone.
 
-// PlanToPropose returns a plan that no other step proposes: the gesture's if possible, or "" if a new one is needed.
-// It returns a private draft only if the gesture or its step names it.
+// PlanToPropose returns the gesture's plan if no other step proposes it, or else that of its step, or "" if a new one
+// is needed. It takes no other plan: that can be left from a removed proposal, with its terms and votes.
 func (s Steps) PlanToPropose(g Gesture) string {
-	isProposed, own := map[string]bool{}, ""
+	isTaken, own := g.NewPlan, ""
 	for i, step := range s.Scenario.Script {
 		switch {
-		case step.Move == nil || step.Move.Verb != terms.VerbPropose:
+		case !isProposal(step):
 		case g.Do == Turn && i == g.Step:
 			own = step.Move.Plan
-		default:
-			isProposed[step.Move.Plan] = true
+		case step.Move.Plan == g.Plan:
+			isTaken = true
 		}
 	}
-	if !isProposed[g.Plan] {
-		return g.Plan
+	if isTaken {
+		return own
 	}
-	for _, p := range s.Scenario.Plans {
-		if !isProposed[p.ID] && !p.Working {
-			return cmp.Or(own, p.ID)
-		}
-	}
-	return own
+	return g.Plan
 }
 
-// CopyOf writes a plan with the procedure of another and, unless that is private, with its terms and duration.
+func isProposal(step scenarios.Step) bool {
+	return step.Move != nil && step.Move.Verb == terms.VerbPropose
+}
+
+// LendsTerms reports whether a copy of a plan gets its terms: some step proposes it, and it is not private.
+func (s Steps) LendsTerms(plan *scenarios.Plan) bool {
+	proposesIt := func(step scenarios.Step) bool { return isProposal(step) && step.Move.Plan == plan.ID }
+	isPrivate := plan.Working || tabled.PrivateHeading(s.Scenario, plan) != ""
+	return !isPrivate && slices.ContainsFunc(s.Scenario.Script, proposesIt)
+}
+
+// namePlan gives the plan of a proposal the title of a gesture.
+func (s Steps) namePlan(g Gesture) (*Changed, error) {
+	step := s.Scenario.Script[g.Step]
+	if !isProposal(step) {
+		return nil, errors.New("only a proposal can name its plan")
+	}
+	for _, other := range s.Scenario.Plans {
+		if other.ID != step.Move.Plan && strings.EqualFold(cmp.Or(other.Draft.Title, other.ID), g.Title) {
+			return nil, fmt.Errorf("another plan is already called “%s”; choose a different name", g.Title)
+		}
+	}
+	return s.changed(g.Step, Set(scenarios.WriteText(g.Title), "plans", step.Move.Plan, "title"))
+}
+
+// CopyOf writes a plan with the procedure of another and, if that lends them, with its terms and duration.
 func (s Steps) CopyOf(plan *scenarios.Plan, title string) string {
 	keys, draft := []string{"title: " + scenarios.WriteText(title)}, plan.Draft
 	if len(s.Scenario.Charter.Procedures) > 1 {
 		keys = append(keys, "procedure: "+scenarios.WriteText(draft.Procedure))
 	}
-	if plan.Working || tabled.PrivateHeading(s.Scenario, plan) != "" {
+	if !s.LendsTerms(plan) {
 		return braced(keys)
 	}
 	var values []string

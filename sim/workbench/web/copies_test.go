@@ -18,7 +18,7 @@ func openGrip(p *browser.Tab, name string) {
 }
 
 func TestTermsAreEditedAndCopiesDrawn(t *testing.T) {
-	p, _ := openEditor(t, func(string) string { return scenarios.Starter }, 1280, 800, false)
+	p, _ := openEditor(t, func(string) string { return scenarios.Starter }, 1640, 800, false) // with room for the band's label
 	p.Await(isSettled + ` && !parley.workbench.editing`)
 	openGrip(p, "proposal")
 	enter(p, "New term", "Safe road"+kb.Tab, "")

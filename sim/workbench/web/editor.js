@@ -12,6 +12,8 @@ const colours = tagHighlighter([
   { tag: tags.definition(tags.propertyName), class: "yaml-key" }, { tag: tags.propertyName, class: "yaml-key" }, { tag: tags.comment, class: "yaml-comment" },
 ]);
 
+const redo = historyKeymap.find(({ key }) => key === "Mod-y").run;
+
 const LINE = 20; // px: the height of a line
 // The value of setMarks is {problems, cause, changed}.
 const setMarks = StateEffect.define();
@@ -116,7 +118,11 @@ export class Editor {
   }
 
   redo() {
-    historyKeymap.find(({ key }) => key === "Mod-y").run(this.view);
+    redo(this.view);
+  }
+
+  get canRedo() {
+    return redo({ state: this.view.state, dispatch() {} });
   }
 
   focus() {

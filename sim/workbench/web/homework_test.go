@@ -44,7 +44,7 @@ func (p mouse) click(selector string) {
 
 // wipe drags along a row for half a day, and chooses a lost disk.
 func (p mouse) wipe(row int, day float64) {
-	p.click(".details-pane > .close")
+	p.click(".panel > .close")
 	// The page rescales the axis in a timer after the form has closed. Timers fire in order.
 	browser.Eval[int](p.Tab, `new Promise((resolve) => setTimeout(() => resolve(0)))`)
 	drag(p.Tab, pointOf(p.Tab, row, day), pointOf(p.Tab, row, day+0.5))

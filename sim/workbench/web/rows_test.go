@@ -25,7 +25,7 @@ func openRun(t *testing.T, text string) (*browser.Tab, string) {
 		press(p, "YAML")
 	}
 	click(p, ".views :first-child")
-	p.Await(isSettled + ` && parley.workbench.whatIf.parts.view.geometry.width > 1100`)
+	p.Await(isSettled + ` && parley.workbench.whatIf.parts.view.geometry.width > 800`)
 	return p, file
 }
 

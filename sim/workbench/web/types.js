@@ -31,7 +31,8 @@
 /**
  * A gesture has its times in seconds since the start. whatif.go, handles.go, choices.go and strip.go describe these fields.
  * @typedef {{do: string, step?: number, at?: number, verb?: string, nodes?: string[], plan?: string, term?: string, value?: string,
- *   stage?: string, opened?: number, typed?: string, typedFor?: string, drop?: boolean, citing?: string[]}} Gesture
+ *   stage?: string, opened?: number, typed?: string, typedFor?: string, drop?: boolean, citing?: string[],
+ *   newPlan?: boolean, title?: string}} Gesture
  * @typedef {{line: number, verb: string, isFault?: boolean, nodes: string[], plan?: string, set?: Record<string, string>, atWord: string,
  *   forWord: string, isUntil?: boolean, at?: number, isOneWay?: boolean, ender?: number, latestEnd?: number, verbs: string[],
  *   dropped?: string[], citing?: string[], reaction?: {afterWord: string, verb?: string}, locked: Record<string, string | undefined>}} Handle
@@ -40,7 +41,7 @@
  * @typedef {{id: string, name: string}} Named
  * @typedef {{text: string, step: number, film: import("../../internal/web/run/types.js").Film, horizon: number, note?: string, steps: Handle[],
  *   lanes: {fault: boolean, answer: boolean, faults: string[], moves: string[], isFixed?: boolean, line?: number}[],
- *   plans: (Named & {votes: Vote[]})[], terms: (Named & {values: Named[]})[],
+ *   plans: (Named & {votes: Vote[], terms: string[]})[], terms: (Named & {values: Named[]})[],
  *   isTask?: boolean, notation: number}} Played
  * @typedef {{from: number, to: number, words: string, sign: string}} Stretch
  * @typedef {{stretches: Stretch[], isWhole?: boolean, hasGaps?: boolean}} Outcomes

@@ -157,7 +157,7 @@ export class Column {
     const moment = run.moment(place.at[run.place]);
     const { plans, plan } = this.plansAt(moment, isLast);
     this.redraw = () => this.show(place, i, isLast);
-    if (place.at[run.place] !== this.step) this.details.deselect();
+    if (place.at[run.place] !== this.step) this.details.close();
     this.step = place.at[run.place];
     this.showExpected(isLast);
     this.head.show(plan, plans);

@@ -1,11 +1,5 @@
 // The details pane shows the rows of `parley run` for the selected move, fault or log entry. While it is open,
 // it replaces the network diagram beside the logs.
-//
-// It has a slot for an editor's form, above the rows:
-//
-//   view.details.mount(form.el, () => form.cancel()); // the function is called if the pane removes the form
-//   view.details.showStep(index);                     // the rows of a step of the script, updated with each new film
-//   view.details.unmount();                           // the form has closed itself
 
 import { h, put } from "../dom.js";
 import { when } from "../time.js";
@@ -17,61 +11,24 @@ export class Details {
   /** @param {Run} run */
   constructor(run) {
     this.run = run;
-    /** @type {number | undefined} the index of the selected step of the script */
-    this.step = undefined;
     /** @type {(() => void) | undefined} tells the owner of the content that it is no longer shown */
     this.onleave = undefined;
     /** @type {HTMLElement | null} */
     this.opener = null;
-    this.slot = h("div.slot");
     this.rows = h("div.told-rows", { role: "status" });
     const close = h("button.btn.plain.close", { type: "button", "aria-label": "Close", onclick: () => this.close() }, "✕");
     const onkeydown = (/** @type {KeyboardEvent} */ e) => e.key === "Escape" && this.close() && e.stopPropagation();
     const props = { role: "group", "aria-label": "Details", tabindex: 0, hidden: true, onkeydown };
-    this.el = h("div.details-pane", props, close, this.slot, this.rows);
+    this.el = h("div.details-pane", props, close, this.rows);
   }
 
   /**
-   * setRun replaces the run. Only a form stays open, since anything else was selected in the old run.
+   * setRun replaces the run. The pane closes, since its rows were selected in the old run.
    * @param {Run} run
    */
   setRun(run) {
     this.run = run;
-    if (this.slot.firstChild) this.showStep(this.step);
-    else this.close();
-  }
-
-  /**
-   * mount opens the pane with a form. The form manages the focus.
-   * @param {HTMLElement} form
-   * @param {() => void} onleave is called after Escape or Close, or if something else is selected
-   */
-  mount(form, onleave) {
-    if (form.parentElement !== this.slot) {
-      this.clear();
-      put(this.slot, form);
-    }
-    this.onleave = onleave;
-    this.setOpen(true);
-  }
-
-  /** unmount closes the pane if it has a form, without calling onleave. */
-  unmount() {
-    if (!this.slot.firstChild) return;
-    this.onleave = undefined;
     this.close();
-  }
-
-  /**
-   * showStep shows, below the form, what a step of the script did.
-   * @param {number | undefined} index
-   */
-  showStep(index) {
-    this.step = index;
-    const { marks, spans } = this.run.course;
-    const isOwn = (/** @type {Mark | Span} */ one) => index !== undefined && one.step?.index === index;
-    const faults = spans.filter((span) => span.lanes && isOwn(span));
-    this.write([...marks.filter(isOwn).map(rowOfMark), ...faults.flatMap((span) => rowsOfFault(this.run, span))]);
   }
 
   /**
@@ -95,13 +52,7 @@ export class Details {
    * @param {string} [note]
    */
   write(rows, note) {
-    const items = [...new Set(rows)].sort((a, b) => a.at - b.at).map((row) => itemOf(row, this.run));
-    put(this.rows, items.length > 0 && h("ul", {}, items), note && h("p.log-told", {}, note));
-  }
-
-  /** deselect closes the pane, unless it has a form. */
-  deselect() {
-    if (!this.slot.firstChild) this.close();
+    put(this.rows, listOf(this.run, rows), note && h("p.log-told", {}, note));
   }
 
   /** close says whether the pane was open. */
@@ -115,10 +66,9 @@ export class Details {
 
   clear() {
     const { onleave } = this;
-    this.onleave = this.step = undefined;
+    this.onleave = undefined;
     this.opener = null;
     onleave?.();
-    put(this.slot);
     put(this.rows);
   }
 
@@ -126,8 +76,30 @@ export class Details {
   setOpen(isOpen) {
     this.el.hidden = !isOpen;
     this.el.parentElement?.classList.toggle("with-details", isOpen);
-    this.el.parentElement?.classList.toggle("with-form", Boolean(this.slot.firstChild));
   }
+}
+
+/**
+ * listOf lists some rows in order of time, if there are any.
+ * @param {Run} run
+ * @param {Row[]} rows
+ */
+export function listOf(run, rows) {
+  const items = [...new Set(rows)].sort((a, b) => a.at - b.at).map((row) => itemOf(row, run));
+  return items.length > 0 && h("ul", {}, items);
+}
+
+/**
+ * rowsOfStep returns what a step of the script did.
+ * @param {Run} run
+ * @param {number} index
+ * @returns {Row[]}
+ */
+export function rowsOfStep(run, index) {
+  const { marks, spans } = run.course;
+  const isOwn = (/** @type {Mark | Span} */ one) => one.step?.index === index;
+  const faults = spans.filter((span) => span.lanes && isOwn(span));
+  return [...marks.filter(isOwn).map(rowOfMark), ...faults.flatMap((span) => rowsOfFault(run, span))];
 }
 
 /**

@@ -1793,7 +1793,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.badge.hidden = !moment.badge;
       this.say(moment);
     }
-    /** @param {{opening?: string, headline?: string, reason?: string}} words opening is what the badge says, too */
+    /** @param {{opening?: string, headline?: string | unknown[], reason?: string}} words opening is what the badge says, too */
     say({ opening, headline, reason }) {
       const forScreenReaders = h("span.sr", {}, opening && `${opening} `);
       patch(this.headline, [forScreenReaders, h("span", {}, headline)]);
@@ -1849,54 +1849,21 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     /** @param {Run} run */
     constructor(run) {
       this.run = run;
-      this.step = void 0;
       this.onleave = void 0;
       this.opener = null;
-      this.slot = h("div.slot");
       this.rows = h("div.told-rows", { role: "status" });
       const close = h("button.btn.plain.close", { type: "button", "aria-label": "Close", onclick: () => this.close() }, "✕");
       const onkeydown = (e) => e.key === "Escape" && this.close() && e.stopPropagation();
       const props = { role: "group", "aria-label": "Details", tabindex: 0, hidden: true, onkeydown };
-      this.el = h("div.details-pane", props, close, this.slot, this.rows);
+      this.el = h("div.details-pane", props, close, this.rows);
     }
     /**
-     * setRun replaces the run. Only a form stays open, since anything else was selected in the old run.
+     * setRun replaces the run. The pane closes, since its rows were selected in the old run.
      * @param {Run} run
      */
     setRun(run) {
       this.run = run;
-      if (this.slot.firstChild) this.showStep(this.step);
-      else this.close();
-    }
-    /**
-     * mount opens the pane with a form. The form manages the focus.
-     * @param {HTMLElement} form
-     * @param {() => void} onleave is called after Escape or Close, or if something else is selected
-     */
-    mount(form, onleave) {
-      if (form.parentElement !== this.slot) {
-        this.clear();
-        put(this.slot, form);
-      }
-      this.onleave = onleave;
-      this.setOpen(true);
-    }
-    /** unmount closes the pane if it has a form, without calling onleave. */
-    unmount() {
-      if (!this.slot.firstChild) return;
-      this.onleave = void 0;
       this.close();
-    }
-    /**
-     * showStep shows, below the form, what a step of the script did.
-     * @param {number | undefined} index
-     */
-    showStep(index) {
-      this.step = index;
-      const { marks, spans } = this.run.course;
-      const isOwn = (one) => index !== void 0 && one.step?.index === index;
-      const faults = spans.filter((span) => span.lanes && isOwn(span));
-      this.write([...marks.filter(isOwn).map(rowOfMark), ...faults.flatMap((span) => rowsOfFault(this.run, span))]);
     }
     /**
      * show opens the pane with some rows, and gives it the focus.
@@ -1919,12 +1886,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {string} [note]
      */
     write(rows, note) {
-      const items = [...new Set(rows)].sort((a, b) => a.at - b.at).map((row2) => itemOf(row2, this.run));
-      put(this.rows, items.length > 0 && h("ul", {}, items), note && h("p.log-told", {}, note));
-    }
-    /** deselect closes the pane, unless it has a form. */
-    deselect() {
-      if (!this.slot.firstChild) this.close();
+      put(this.rows, listOf(this.run, rows), note && h("p.log-told", {}, note));
     }
     /** close says whether the pane was open. */
     close() {
@@ -1936,19 +1898,21 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     }
     clear() {
       const { onleave } = this;
-      this.onleave = this.step = void 0;
+      this.onleave = void 0;
       this.opener = null;
       onleave?.();
-      put(this.slot);
       put(this.rows);
     }
     /** @param {boolean} isOpen */
     setOpen(isOpen) {
       this.el.hidden = !isOpen;
       this.el.parentElement?.classList.toggle("with-details", isOpen);
-      this.el.parentElement?.classList.toggle("with-form", Boolean(this.slot.firstChild));
     }
   };
+  function listOf(run, rows) {
+    const items = [...new Set(rows)].sort((a, b) => a.at - b.at).map((row2) => itemOf(row2, run));
+    return items.length > 0 && h("ul", {}, items);
+  }
   function rowOfMark({ told, at: at3, text }) {
     return told ?? { at: at3, text: text ?? "" };
   }
@@ -2014,7 +1978,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const largest = SIZES.map((size) => shown2.map(size)).map((sizes) => states[sizes.indexOf(Math.max(...sizes))]);
       const probes = [...new Set(largest)].map((plan) => {
         const outcome = new Outcome(!run.live, aboutOf(run));
-        outcome.show(stateOf(plan, run, run.plansAt(Infinity)));
+        const plans = run.plansAt(Infinity).map((last) => last.plan === plan?.plan ? plan : last);
+        outcome.show(stateOf(plan, run, plans));
         outcome.reason.after(h("p.needs", {}, ruleOf(plan, run)));
         return h("div", {}, outcome.el);
       });
@@ -2062,10 +2027,13 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     return Boolean(plan.byFault) || run.live || !(run.summary || plan.yielded);
   }
   function leadOf(plan, run) {
-    const isOfOtherCause = plan.byFault || plan.outcome === "adopted" || plan.outcome === "withdrawn";
-    const standing = isOfOtherCause && plan.standingVetoes;
+    const standing = untoldVetoes(plan);
     if (leadsWithReason(plan, run)) return joined(plan.reason, standing, plan.endedVetoes);
     return joined(standing, plan.yielded || plan.endedVetoes, !run.political && plan.harmless);
+  }
+  function untoldVetoes(plan) {
+    const isOfOtherCause = plan.byFault || plan.outcome === "adopted" || plan.outcome === "withdrawn";
+    return isOfOtherCause && plan.standingVetoes;
   }
   function joined(...sentences) {
     return sentences.filter(Boolean).join(" ");
@@ -2082,16 +2050,37 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     if (!plan) return { ...run.before, badge: "", reason: leadOf(run.before, run) };
     const reason = leadOf(plan, run);
     if (run.plans.size < 2) return { ...plan, headline: plan.why, reason };
-    const own = joined(plans.length > MOST_PLANS && plan.opening, plan.why, reason);
-    const vetoed = plans.filter((other) => other.plan !== plan.plan && (other.endedVetoes || other.standingVetoes));
-    const others = vetoed.length > MOST_PLANS ? [`${vetoed.length} other plans had vetoes.`] : vetoed.map((other) => joined(`${other.title}:`, other.standingVetoes, other.endedVetoes));
-    return { headline: resultsOf(plans), reason: joined(own && `${plan.title}: ${own}`, ...others) };
+    const listed = listedOf(plans, plan);
+    const rest = plans.filter((other) => !listed.includes(other));
+    const more = rest.length > 0 && h("span.plan-line", {}, countOf(rest));
+    const own = reason !== causeOf(plan) && reason;
+    const lead = joined(own && `${plan.title}: ${own}`, ...otherVetoes(plans, plan, listed));
+    return { headline: [listed.map(lineOf), more], reason: lead };
   }
-  function resultsOf(plans) {
-    const results = plans.map(({ result, byFault }) => byFault ? `${result} (${byFault})` : result);
-    if (plans.length <= MOST_PLANS) return plans.map(({ title }, i) => `${title}: ${results[i]}.`).join(" ");
+  function listedOf(plans, shown2) {
+    const ranked = [shown2, ...plans.filter(({ byFault }) => byFault), ...plans].map(({ plan }) => plan);
+    const ids = [...new Set(ranked)].slice(0, MOST_PLANS);
+    return plans.filter(({ plan }) => ids.includes(plan));
+  }
+  function resultOf({ result, byFault }) {
+    return byFault ? `${result} (${byFault})` : result;
+  }
+  function causeOf({ why, reason }) {
+    return why || reason;
+  }
+  function lineOf(plan) {
+    return h("span.plan-line", {}, h("b", {}, `${plan.title}: ${resultOf(plan)}.`), ` ${causeOf(plan)} `);
+  }
+  function countOf(plans) {
+    const results = plans.map(resultOf);
     const counts = [...new Set(results)].map((result) => `${results.filter((other) => other === result).length} ${result}`);
-    return `${plans.length} plans: ${counts.join("; ")}.`;
+    return `${count(plans.length, "more plan")}: ${counts.join("; ")}.`;
+  }
+  function otherVetoes(plans, shown2, listed) {
+    const vetoesOf = (plan) => joined(listed.includes(plan) ? untoldVetoes(plan) : plan.standingVetoes, plan.endedVetoes);
+    const vetoed = plans.filter((other) => other.plan !== shown2.plan && vetoesOf(other));
+    if (vetoed.length > MOST_PLANS) return [`${vetoed.length} other plans had vetoes.`];
+    return vetoed.map((other) => `${other.title}: ${vetoesOf(other)}`);
   }
 
   // sim/internal/web/run/inforce.js
@@ -2371,6 +2360,17 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     const withOutline = `M-6 -6H${box.right - box.left + 6}V${box.bottom - box.top + 6}H-6z`;
     return holes.length ? `path(evenodd, "${withOutline}${holes.join("")}")` : "";
   }
+  function versionOf({ version, kind }) {
+    return `version ${version}, ${kind.replace("-", " ")}`;
+  }
+  function copyOf(run, band) {
+    if (band.stored) {
+      const stored = `stored version ${band.stored}, but has not applied it${band.restarted ? " since its restart" : ""}`;
+      return band.version ? `${stored}. It has applied ${versionOf(band)}` : stored;
+    }
+    if (band.version) return versionOf(band);
+    return run.live ? "not applied this plan" : "no copy of this plan";
+  }
   var Texts = class {
     /** @param {boolean} hasBar false if another page takes the clicks on the bar */
     constructor(hasBar) {
@@ -2393,8 +2393,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const all = [...parts, ...bands, ...values.filter(({ box }) => box.right > box.left)];
       all.forEach(({ span, lane, box, name }, i) => {
         const button = this.buttons.children[i] ?? this.buttons.appendChild(h("button.opens-text", { type: "button" }));
-        const held = span.version ? `version ${span.version}, ${span.kind.replace("-", " ")}` : "no copy of this plan";
-        const title = lane ? `${lane.name}'s node has ${held}` : `Terms of ${name ? `version ${span.version}` : held}`;
+        const version = name ? `version ${span.version}` : versionOf(span);
+        const title = lane ? `${lane.name}'s node has ${copyOf(run, span)}` : `Terms of ${version}`;
         button.setAttribute("aria-label", name ? `${name}. ${title}` : title);
         button.title = name ?? "";
         place(button, box);
@@ -6742,7 +6742,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const moment = run.moment(place2.at[run.place]);
       const { plans, plan } = this.plansAt(moment, isLast);
       this.redraw = () => this.show(place2, i, isLast);
-      if (place2.at[run.place] !== this.step) this.details.deselect();
+      if (place2.at[run.place] !== this.step) this.details.close();
       this.step = place2.at[run.place];
       this.showExpected(isLast);
       this.head.show(plan, plans);
@@ -7187,7 +7187,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     /** close says whether it was open. */
     close() {
       if (!this.isOpen) return false;
-      const hasFocus = this.el.closest(".details-pane")?.contains(document.activeElement);
+      const hasFocus = this.el.closest(".panel")?.contains(document.activeElement);
       this.hooks.onclose(hasFocus ? this.opener : null);
       this.subject = void 0;
       this.el.hidden = true;
@@ -7405,7 +7405,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         const known = terms.find(({ name }) => name.toLowerCase() === term.toLowerCase());
         if (term && value) this.choose({ term: known?.id ?? term, value });
       };
-      return row(
+      return h(
+        "p.opts.new-term",
+        {},
         field("New term", this.added.term, enter("term"), "name"),
         field("with the value", this.added.value, enter("value"), "in your own words"),
         h("span.sub", {}, "Press Enter to add it.")
