@@ -42,6 +42,7 @@ type span struct {
 	AtDeadline bool     `json:"atDeadline,omitempty"` // it is the outcome of a vote whose time was over
 	Stage      string   `json:"stage,omitempty"`      // of an open vote
 	Version    int      `json:"version,omitempty"`    // of the plan
+	Index      uint64   `json:"index,omitempty"`      // of the entry that began a plan's state; it orders moves of the same time
 }
 
 const (
@@ -177,7 +178,7 @@ func (p *plotter) addPlans(record []terms.Entry, state *terms.State, w report.Wo
 			if e.Time == move.Time { // an earlier event is that of a deadline
 				step = made[moveID{move.Capital, move.Number}]
 			}
-			bars[e.Plan].take(&e, step)
+			bars[e.Plan].take(&e, step, record[i].Index)
 			p.noteEvent(&e, state, w)
 		}
 	}
@@ -222,9 +223,10 @@ type bar struct {
 	isAmended bool // no stage has opened since the last amendment
 }
 
-// take takes an event of the plan, with the step that caused it.
-func (b *bar) take(e *terms.Event, step *scriptStep) {
+// take takes an event of the plan, with the step that caused it and the index of its entry.
+func (b *bar) take(e *terms.Event, step *scriptStep, index uint64) {
 	next := span{From: int64(e.Time), To: max(b.end, int64(e.Time)), Open: true, Plan: b.plan, Step: step, Version: e.Version}
+	next.Index = index
 	var last *span
 	if len(b.spans) > 0 {
 		last = &b.spans[len(b.spans)-1]

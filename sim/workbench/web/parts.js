@@ -26,6 +26,7 @@ import { voteOf } from "./votesubject.js";
  * @property {number} [line] that explains it
  * @property {number} [min]
  * @property {number} [max]
+ * @property {boolean} [hasSeveralSteps] a click lists them, since no one form is theirs
  * @property {boolean} [isEndless]
  * @property {boolean} [isUnused] the deadline of a vote that closed earlier
  * @property {boolean} [isTwin] the keys have another part for it
@@ -193,12 +194,14 @@ function partsOfRestart(step, owner, geometry, run) {
  * @param {Played} played
  * @returns {Piece}
  */
-function partOfMark({ mark, box }, run, { steps, lanes }) {
+function partOfMark({ mark, box, others: sharing }, run, { steps, lanes }) {
   const step = mark.step?.index;
   const noun = nounOf(mark.verb ?? mark.kind);
   const who = run.capitals[mark.lane]?.name;
   /** @type {Piece} */
   const part = { key: `mark ${mark.kind}`, look: "mark", name: who ? `${who}’s ${noun}` : `The ${noun}`, box, at: mark.at, line: mark.step?.line };
+  part.hasSeveralSteps = sharing.some((other) => other.step?.index !== step);
+  if (part.hasSeveralSteps) part.name += `, in one mark with ${sharing.length} more`;
   if (mark.policy) return { ...part, locked: BY_POLICY, line: lanes[mark.lane]?.line };
   if (mark.kind === "arrival" || mark.kind === "dropped") return { ...part, locked: ARRIVAL };
   if (step === undefined || !steps[step]) return { ...part, locked: BY_RUN };

@@ -245,3 +245,23 @@ func TestALongSentenceOfTheStripCoversNothing(t *testing.T) {
 		return strip.words.getBoundingClientRect().bottom <= status.getBoundingClientRect().top;
 	})(parley.workbench.whatIf)`)
 }
+
+func TestAMarkWithACountListsItsStepsAndCanBeDragged(t *testing.T) {
+	p, _ := openRun(t, `format: 2
+capitals: [a, b, c, d, e, f, g, h, i]
+procedure: {rule: unanimous, window: 5d}
+plans: {truce: {terms: {zone: wide}}}
+script:
+  - {at: day 1, propose: truce, by: a}
+  - {at: day 3, consent: truce, by: b}
+  - {at: day 3, consent: truce, by: c}
+`)
+	const counted = ".grip[aria-label*='in one mark with 1 more']"
+	focus(p, counted)
+	browser.Do(p, chromedp.KeyEvent(kb.Enter))
+	p.Await(`document.querySelectorAll(".told-rows li").length === 2`)
+	from := centreOf(p, counted)
+	drag(p, from, [2]float64{from[0] + 150, from[1]})
+	p.Await(isSettled + ` && !parley.workbench.editor.text.includes("day 3, consent: truce, by: b")`)
+	awaitPart(p, "day 3, consent: truce, by: c")
+}

@@ -3,6 +3,7 @@
 import { h, put, setText } from "../dom.js";
 import { widthOf } from "../labels.js";
 import { sign } from "../outcome.js";
+import { NAME_ABOVE } from "./frame.js";
 import { place } from "./layout.js";
 
 /** @import {Frame, Lane} from "./frame.js" */
@@ -67,7 +68,7 @@ export class Answers {
     const state = JSON.stringify([party, trouble, isOpen, lane, frame.width]);
     if (state === row.state) return row.el; // most steps change one answer at most
     row.state = state;
-    const y = lane.y - (frame.isNarrow && frame.namesAbove ? 32 : 0);
+    const y = lane.y - (frame.namesAbove ? NAME_ABOVE : 0);
     const [left, right] = frame.isNarrow ? [0, frame.namesAt - 2] : [frame.right + GAP, frame.width];
     const height = lane.box.bottom - lane.box.top;
     const isHigh = height >= TWO_LINES && !frame.isNarrow;

@@ -66,6 +66,16 @@ export function wantsOf(run, chosen, room) {
 }
 
 /**
+ * leftOfOthers returns where the terms without a row begin: at the proposal.
+ * @param {Run} run
+ * @param {string} plan
+ * @param {Frame} frame
+ */
+export function leftOfOthers(run, plan, frame) {
+  return frame.xOf(run.course.spans.find((span) => span.plan === plan)?.from ?? run.start);
+}
+
+/**
  * othersOf returns the line of the terms without a row: as many as fit, and a count of the rest.
  * @param {Stake} stake
  * @param {number} width
@@ -113,7 +123,8 @@ export function blocksOf(run, frame, y) {
     const stake = isUnfolded(run, frame.plan, plan) ? stakeOf(run, plan) : undefined;
     const bar = slot(plan, wrap(title, room, BOLD), BAR);
     const mostIfWide = stake?.more ? 1 : 2;
-    const lines = stake ? othersOf(stake, frame.width - frame.left, frame.isNarrow ? MOST_LINES : mostIfWide).length : 0;
+    const width = frame.width - leftOfOthers(run, plan, frame);
+    const lines = stake ? othersOf(stake, width, frame.isNarrow ? MOST_LINES : mostIfWide).length : 0;
     const name = stake?.rows.some(({ key }) => key.startsWith("term ")) && !stake.more ? "Other terms" : "Terms";
     const others = lines ? slot("others", [name], lines * LINE) : undefined;
     const rows = (stake?.rows ?? []).map((row) => slot(row.key, wrap(row.name, room, PLAIN), heightOf(row, frame)));

@@ -169,6 +169,7 @@ export class Column {
     this.timeline.show(exact, drawn, plans);
     this.machines?.showLogs(this.timeline.frame?.roomForLogs);
     this.record?.show(exact, this.machines?.logsTime());
+    this.machines?.fitNetwork(this.timeline.frame?.roomForNetwork);
     this.inForce.show(run, isLast ? Infinity : run.moves(exact.t));
     this.did.hidden = this.verdicts.hidden = !isLast; // they tell of the whole run
     this.showReasons(plan, run.pledges.at(run.moves(moment.t)));

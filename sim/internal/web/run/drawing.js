@@ -6,8 +6,11 @@ import { kindOf } from "../marks.js";
 import { when } from "../time.js";
 import { BAR, LINE, PLAIN } from "./blocks.js";
 import { FEW_ROWS } from "./folding.js";
-import { SIZE } from "./frame.js";
-import { GRIP, MARK, TRACK, TROUBLES, bandsOf, deadlinesOf, endsOf, extentOf, faultsOf, marksOf, placesIn, rectOf, spread, tracksOf } from "./layout.js";
+import { NAME_ABOVE, SIZE } from "./frame.js";
+import {
+  GRIP, MARK, TRACK, TROUBLES, areSame, bandsOf, deadlinesOf, decisionsOf, endsOf, extentOf, faultsOf, marksOf,
+  placesIn, rectOf, spread, tracksOf,
+} from "./layout.js";
 import { reactionsOf } from "./reactions.js";
 import { rulerOf } from "./ruler.js";
 import { Stakes } from "./stakes.js";
@@ -44,7 +47,11 @@ const RANK = { usual: 1, leader: 2, text: 3, no: 4, fault: 5, deciding: 6 };
 const GLYPHS = { consent: "M-4 0l3 3l5 -6", object: "M-3 -3l6 6m0 -6l-6 6", text: "M-4 -3h8M-4 0h8M-4 3h8", pledge: "M0 -4v8M-4 0h8", abstain: "M-4 0h8",
   condition: "M-4.5 0h2m1.5 0h2m1.5 0h2" };
 
+const STRIKE = { x1: -11, y1: 7, x2: 11, y2: -7 };
+
 const MOST_DIRECTIONS = 6;
+const MOST_TOLD = 30; // moves in the tooltip of one mark
+const NEARER = 1.5; // px by which a label is nearer to its own mark than to any other
 
 export class Drawing {
   /**
@@ -64,12 +71,14 @@ export class Drawing {
     this.bands = [];
     /** @type {PlacedMark[]} */
     this.marks = [];
-    /** @type {{rank: number, look: string, forms: Words[], once?: string}[]} */
+    /** @type {{rank: number, look: string, forms: Words[], once?: string, owners?: PlacedMark[]}[]} */
     this.labels = [];
-    /** @type {Box[]} where another page puts a grip, so that no label may stand there */
+    /** @type {Box[]} names, and where another page puts a grip: no label may stand there */
     this.grips = [];
     /** @type {Box[]} faults and bands, which carry only their own words */
     this.solids = [];
+    this.decisions = decisionsOf(run, frame.plan).filter(({ at }) => frame.reaches(at))
+      .map((one) => ({ ...one, x: frame.xOf(one.at) }));
 
     const phases = run.course.spans.filter((span) => span.plan && span.plan === frame.plan && frame.reaches(span.from));
     const decisions = phases.filter((span, i) => span.kind !== "open" && phases[i - 1]?.kind === "open");
@@ -90,7 +99,8 @@ export class Drawing {
     this.drawTies();
     this.shapes.push(...reactionsOf(this.marks, this.spans));
     const ruler = rulerOf(frame, run, [...decisions.map((span) => span.from), ...deadlines.filter((one) => !one.isUnused).map(({ at }) => at)]);
-    this.elements = [ruler, stakes.poles, this.shapes, stakes.shapes, this.marks.map(({ el }) => el), this.writeLabels(this.marks)];
+    const groups = frame.isNarrow ? frame.lanes.map((lane) => groupOf(lane, frame.width)) : [];
+    this.elements = [groups, ruler, stakes.poles, this.shapes, stakes.shapes, this.marks.map(({ el }) => el), this.writeLabels(this.marks)];
 
     const { width, height, left, right, plan, lanes } = frame;
     /** @type {Geometry} */
@@ -105,10 +115,11 @@ export class Drawing {
    * @param {string} look
    * @param {{text: string, x: number, y: number, anchor?: string}[]} forms
    * @param {string} [once] of the labels with this key, only one is written
+   * @param {PlacedMark[]} [owners] the marks that it names
    */
-  label(rank, look, forms, once) {
+  label(rank, look, forms, once, owners) {
     const size = look === "plain" || look === "of-phase" ? PLAIN : SIZE;
-    this.labels.push({ rank, look, once, forms: forms.map((form) => ({ size, anchor: "start", ...form })) });
+    this.labels.push({ rank, look, once, owners, forms: forms.map((form) => ({ size, anchor: "start", ...form })) });
   }
 
   /** @param {PlacedMark[]} marks */
@@ -117,13 +128,14 @@ export class Drawing {
     const taken = marks.map(({ x, y }) => ({ left: x - MARK + 2, right: x + MARK - 2, top: y - MARK, bottom: y + MARK }));
     taken.push(...this.grips);
     const told = new Set();
-    return this.labels.sort((a, b) => b.rank - a.rank).flatMap(({ look, forms, once }) => {
+    return this.labels.sort((a, b) => b.rank - a.rank).flatMap(({ look, forms, once, owners }) => {
       if (once && told.has(once)) return [];
       const form = forms.find((words) => {
         const box = boxOf(words);
         const isInPicture = box.left >= frame.left - 2 * MARK - 4 && box.right <= frame.right + MARK && box.bottom <= frame.height;
         const isOnOther = !words.isInside && this.solids.some((other) => crosses(box, other));
-        return isInPicture && !isOnOther && !taken.some((other) => crosses(box, other));
+        const isFree = isInPicture && !isOnOther && !taken.some((other) => crosses(box, other));
+        return isFree && (!owners || isNearestTo(owners, box, marks));
       });
       if (!form) return [];
       taken.push(boxOf(form));
@@ -180,7 +192,11 @@ export class Drawing {
   drawLane(lane) {
     const { frame, run } = this;
     const { lines, capital, y } = lane;
-    const first = frame.namesAbove ? y - 28 - (lines.length - 1) * LINE : y + 4 - ((lines.length - 1) * LINE) / 2;
+    const first = frame.namesAbove ? y - NAME_ABOVE + 4 - (lines.length - 1) * LINE : y + 4 - ((lines.length - 1) * LINE) / 2;
+    if (frame.namesAbove) {
+      const right = frame.namesAt + Math.max(...lines.map((text) => widthOf(text, SIZE)));
+      this.grips.push({ left: 0, right, top: lane.box.top, bottom: y - MARK });
+    }
     this.shapes.push(...lines.map((text, i) => s("text.name", { x: frame.namesAt, y: first + i * LINE }, text)));
     this.shapes.push(s("path.lane", { d: `M${frame.left} ${y}H${frame.right}` }));
     for (const span of run.course.spans) {
@@ -290,55 +306,58 @@ export class Drawing {
     });
     /** @type {PlacedMark[][]} */
     const groups = [];
-    for (const { mark, rank, x, others } of spread(ranked, this.frame, ends)) {
+    for (const { mark, rank, x, others } of spread(ranked, this.frame, ends, this.decisions)) {
       const box = { left: x - MARK, right: x + MARK, top: y - MARK, bottom: y + MARK };
-      const placed = { mark, lane, x, y, box, rank, others, el: this.drawMark(mark, x, y, others.length) };
+      const placed = { mark, lane, x, y, box, rank, others, el: this.drawMark(mark, x, y, others) };
       if (!groups.length || !areAlike(this.marks[this.marks.length - 1], placed)) groups.push([]);
       groups[groups.length - 1].push(placed);
       this.marks.push(placed);
-      if (mark.kind === "waiting" && !mark.givenUp) this.drawWait(placed);
+      const waiting = [mark, ...others].filter(({ kind, givenUp }) => kind === "waiting" && !givenUp);
+      for (const one of waiting) this.drawWait(one, x, y);
     }
-    for (const group of groups) this.nameMark(group[0], group.length);
+    for (const group of groups) this.nameMark(group);
   }
 
-  /** @param {PlacedMark} placed */
-  drawWait({ mark, x, y }) {
+  /**
+   * @param {Mark} mark
+   * @param {number} x
+   * @param {number} y
+   */
+  drawWait(mark, x, y) {
     const end = mark.open ? this.frame.right : this.frame.xOf(mark.to ?? mark.at);
     this.shapes.push(s(`path.waits.${lookOf(mark)}`, { d: `M${x} ${y + MARK + 1}H${end}` }));
   }
 
   /**
    * nameMark writes what a mark is, and what it is about if there is room: beside it or, in a high row, below or above it.
-   * @param {PlacedMark} placed
-   * @param {number} alike how many marks of its kind begin with it, side by side
+   * @param {PlacedMark[]} group marks of one kind, side by side
    */
-  nameMark({ mark, lane, x, y, rank, others }, alike) {
-    const more = others.length;
-    const own = more ? [`and ${more} more`, `+${more}`] : mark.words;
-    if (!lane) return this.label(RANK.usual, "of-phase", own.map((text) => ({ text, x: x + MARK + 3, y: y + 5 })));
-    const plain = alike > 1 && lane.capitals.length === 1 ? [`${own.at(-1)} (${alike})`] : own;
+  nameMark(group) {
+    const [{ mark, lane, x, y, rank, others }] = group;
+    const isMixed = others.some((other) => !areSame(mark, other));
+    const own = isMixed ? [`${mark.words.at(-1)}, and ${others.length} more`, `${others.length + 1} moves`] : mark.words;
+    if (!lane) {
+      const beside = own.map((text) => ({ text, x: x + MARK + 3, y: y + 5 }));
+      return this.label(RANK.usual, "of-phase", beside, undefined, group);
+    }
+    const plain = group.length > 1 && lane.capitals.length === 1 ? [`${own.at(-1)} (${group.length})`] : own;
     const title = this.run.plans.get(mark.plan)?.at(Infinity).title ?? mark.plan;
     const isAside = this.isAside(mark);
     const named = plain.map((text) => `${text} · ${title}`);
     const texts = isAside ? [...named, `${plain.at(-1)} (other plan)`] : plain;
-    const hasRoomBelow = lane.box.bottom - y >= 17 && !this.frame.namesAbove && rank >= RANK.text;
+    if (isAside && lookOf(mark) === "text") texts.push(...plain.slice(-1)); // unlike a vote, it cannot be misread without its plan
+    const hasRoomBelow = lane.box.bottom - y >= 17 && (this.frame.namesAbove || rank >= RANK.text);
     const hasRoomAbove = y - lane.box.top >= 20;
     const forms = texts.flatMap((text) => [
-      { text, x: x + MARK + 3, y: y - 6 },
+      { text, x: group[group.length - 1].x + MARK + 3, y: y - 6 },
       ...(hasRoomAbove ? [{ text, x: x - MARK, y: y - 12 }, { text, x: x + MARK, y: y - 12, anchor: "end" }] : []),
-      ...(hasRoomBelow ? [{ text, x: x - MARK, y: y + 23 }] : []),
+      ...(hasRoomBelow ? [{ text, x: x - MARK, y: y + 23 }, { text, x: x + MARK, y: y + 23, anchor: "end" }] : []),
     ]);
     const before = texts.map((text) => ({ text, x: x - MARK - 3, y: y - 6, anchor: "end" }));
-    const previous = this.marks.findLast((other) => other.y === y && other.x < x - 5 * MARK)?.x ?? -Infinity;
-    // A label that reaches back to the previous mark would seem to name that one.
-    const staysClear = (/** @type {Words} */ form) => !form.anchor || form.x - widthOf(form.text, PLAIN) > previous;
-    // A refusal written over two marks would seem that of both.
-    const hasNeighbour = mark.refused && this.marks.some((other) => other.y === y && other.x > x && other.x < x + 5 * MARK);
-    const leftward = hasNeighbour && hasRoomAbove ? texts.map((text) => ({ text, x: x + 4, y: y - 12, anchor: "end" })) : [];
-    const places = [...leftward, ...[...forms, ...before].filter(staysClear)];
     const isPlain = rank === RANK.usual && this.frame.lanes.length > FEW_ROWS;
+    const isOnce = isPlain || lane.capitals.length > 1;
     const once = lane.capitals.length > 1 ? `${y} ${own[0]}` : own[0];
-    this.label(isAside ? rank - 0.5 : rank, "plain", places, isPlain || lane.capitals.length > 1 ? once : undefined);
+    this.label(isAside ? rank - 0.5 : rank, "plain", [...forms, ...before], isOnce ? once : undefined, group);
   }
 
   /**
@@ -379,28 +398,66 @@ export class Drawing {
    * @param {Mark} mark
    * @param {number} x
    * @param {number} y
-   * @param {number} more for how many others it stands
+   * @param {Mark[]} others for which it also stands
    */
-  drawMark(mark, x, y, more) {
-    const kind = lookOf(mark);
-    const follows = mark.policy || ["arrival", "violation", "extension"].includes(mark.kind);
-    const isStruck = mark.refused || mark.givenUp || mark.kind === "dropped";
-    const row = `${when(mark.at, this.run)} · ${mark.text ?? mark.told?.text}${more ? ` (and ${more} more)` : ""}`;
-    const title = [row, ...(mark.told?.lines ?? []).map((line) => line.text)].join("\n");
-    return s(`g.move.${kind}${follows ? ".hollow" : ""}${this.isAside(mark) ? ".aside" : ""}`, { transform: `translate(${x} ${y})` }, s("title", {}, title),
-      shapeOf(kind, isStruck));
+  drawMark(mark, x, y, others) {
+    const all = [mark, ...others].sort((a, b) => a.at - b.at);
+    const kind = others.every((other) => lookOf(other) === lookOf(mark)) ? lookOf(mark) : "mixed";
+    const follows = all.every((one) => one.policy || ["arrival", "violation", "extension"].includes(one.kind));
+    const isStruck = all.every((one) => one.refused || one.givenUp || one.kind === "dropped");
+    const isAside = all.every((one) => this.isAside(one));
+    const rows = all.slice(0, MOST_TOLD).map((one) => `${when(one.at, this.run)} · ${one.text ?? one.told?.text}`);
+    if (all.length > MOST_TOLD) rows.push(`and ${all.length - MOST_TOLD} more`);
+    if (!others.length) rows.push(...(mark.told?.lines ?? []).map((line) => line.text));
+    const look = `g.move.${kind}${follows ? ".hollow" : ""}${isAside ? ".aside" : ""}`;
+    const shape = shapeOf(kind, isStruck, all.length);
+    return s(look, { transform: `translate(${x} ${y})` }, s("title", {}, rows.join("\n")), shape);
   }
+}
+
+/**
+ * groupOf returns the ground on which a phone shows a capital's name together with its moves.
+ * @param {Lane} lane
+ * @param {number} width
+ */
+function groupOf({ box }, width) {
+  return s("rect.group", { ...rectOf({ left: 0, right: width, top: box.top + 1, bottom: box.bottom - 2 }), rx: 6 });
+}
+
+/**
+ * isNearestTo says whether a label would be read as that of its owners, and of no other mark.
+ * @param {PlacedMark[]} owners
+ * @param {Box} box of the label
+ * @param {PlacedMark[]} marks
+ */
+function isNearestTo(owners, { left, right, top, bottom }, marks) {
+  const distance = (/** @type {PlacedMark} */ { x, y }) =>
+    Math.hypot(Math.max(left - x, x - right, 0), Math.max(top - y, y - bottom, 0));
+  const reach = Math.min(...owners.map(distance)) + NEARER;
+  const [first] = owners;
+  const reachesBack = left < first.x - MARK;
+  const isRival = (/** @type {PlacedMark} */ one) => {
+    if (one.y < top - reach || one.y > bottom + reach) return false;
+    const beginsBeside = reachesBack && one.y === first.y && one.x < left && left - one.x < 4 * MARK; // as its own would
+    return beginsBeside || distance(one) < reach;
+  };
+  return marks.every((one) => !isRival(one) || owners.includes(one));
 }
 
 /**
  * shapeOf returns the parts of a mark, around the origin.
  * @param {string} kind
  * @param {boolean} isStruck
+ * @param {number} count of its moves
  */
-export function shapeOf(kind, isStruck) {
-  const r = GLYPHS[kind] ? MARK : MARK - 3;
-  return [s("rect", { x: -r, y: -r, width: 2 * r, height: 2 * r, rx: kind === "object" ? 3 : r }),
-    GLYPHS[kind] && s("path", { d: GLYPHS[kind] }), isStruck && s("line", { x1: -11, y1: 7, x2: 11, y2: -7 })];
+export function shapeOf(kind, isStruck, count = 1) {
+  const r = GLYPHS[kind] || count > 1 ? MARK : MARK - 3;
+  const half = count > 9 ? 4.5 * String(count).length + 1 : r;
+  const glyph = GLYPHS[kind] && s("path", { d: GLYPHS[kind] });
+  return [s("rect", { x: -half, y: -r, width: 2 * half, height: 2 * r, rx: kind === "object" ? 3 : r }),
+    isStruck && count > 1 && s("line", STRIKE), // behind the count, which must stay legible
+    count > 1 ? s("text.of-phase", { y: 4.5, "text-anchor": "middle" }, String(count)) : glyph,
+    isStruck && count === 1 && s("line", STRIKE)];
 }
 
 /**

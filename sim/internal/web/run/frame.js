@@ -13,12 +13,16 @@ import { Scale } from "./scale.js";
 
 export const SIZE = 13; // px, of the letters
 export const RULER = 23; // px
+export const NAME_ABOVE = 19; // px from the middle of a name to the line below it, on a phone
+const BELOW_LINE = 29; // px for labels in such a row; they also keep the next name farther from a mark than its own
 const WIDEST_NAME = 230; // px; a longer one takes more lines
 const LEAST_NAME = 56; // px, for the names at the left
 const ANSWERS = 190; // px, at least, for the answers at the right
 const SIGN = 26; // px, for an answer beside a name
 const NARROW = 640; // px: below this, there is no room for the answers' words
 const BELOW = 128; // px of the first screen for the hint, the heads of the logs and the player
+const BESIDE_LOGS = 28; // px that the network diagram has beyond the rows of the logs, without its legend
+const LEAST_NETWORK = 104; // px
 const HIGH_ROW = 34; // px: it has room for labels above its marks
 const LOWEST_ROW = 23; // px
 
@@ -54,8 +58,12 @@ export class Frame {
     this.height = 0;
     const room = innerHeight - taken - BELOW;
     const isCrowded = run.plans.size > 1; // the moves on several plans need high rows for their labels
-    this.fitLanes(run, rows, names, room - (run.political ? 0 : heightOfLogs(run, isCrowded)));
+    const ofNodes = run.political ? 0 : Math.max(heightOfLogs(run, isCrowded), LEAST_NETWORK - BESIDE_LOGS);
+    this.fitLanes(run, rows, names, room - ofNodes);
     this.roomForLogs = this.isNarrow ? Infinity : room - this.height; // a phone scrolls anyway
+    const forNetwork = this.roomForLogs + BESIDE_LOGS;
+    // If the timeline leaves too little of the first screen, the reader scrolls, and the diagram keeps its size.
+    this.roomForNetwork = forNetwork + LINE >= LEAST_NETWORK ? Math.max(forNetwork, LEAST_NETWORK) : Infinity;
   }
 
   /**
@@ -82,7 +90,7 @@ export class Frame {
    */
   placeLanes(run, rows, names, row) {
     const { width } = this;
-    const above = this.namesAbove ? 42 : Math.min(row - MARK - 1, 27);
+    const above = this.namesAbove ? NAME_ABOVE + 13 : Math.min(row - MARK - 1, 27);
     let bottom = this.lanesTop + Math.max(27 - above, 0);
     this.lanes = rows.map((capitals) => {
       const [capital] = capitals;
@@ -95,7 +103,7 @@ export class Frame {
       const hasWait = run.course.marks.some(({ kind, lane }) => kind === "waiting" && lane === capital);
       const ofWait = hasWait && row >= HIGH_ROW ? LINE + 2 : 0; // for its label, since the fault's name can stand above it
       const below = Math.max(row - above, this.roomBelow(run, capital), ofWait);
-      bottom = y + Math.max(below, this.namesAbove ? 0 : ofName, this.isNarrow ? ofFault + 2 : 0);
+      bottom = y + Math.max(below, this.namesAbove ? BELOW_LINE : ofName, this.isNarrow ? ofFault + 2 : 0);
       return { name: run.capitals[capital].name, capital, capitals, lines, y, box: { left: this.left, right: this.right, top: start, bottom } };
     });
     this.height = bottom + 4;
@@ -142,7 +150,7 @@ export class Frame {
 
   /** @param {Lane} lane */
   boxOfName({ lines: [name], y }) {
-    const top = y - (this.namesAbove ? 44 : 12);
+    const top = y - 12 - (this.namesAbove ? NAME_ABOVE : 0);
     return { left: this.namesAt - 3, right: Math.min(this.namesAt + widthOf(name, SIZE), this.right), top, bottom: top + LOWEST_ROW };
   }
 

@@ -24,6 +24,8 @@ function keysOfMoves() {
     [mark("consent", ".hollow"), "A delayed or automatic move"],
     [mark("consent", "", true), "A move that was refused or abandoned"],
     [mark("consent", ".aside"), "A move on a plan other than the selected one"],
+    [sample(s("g.move.consent", {}, shapeOf("consent", false, 4))), "Several moves of one kind. Click the mark to list them."],
+    [sample(s("g.move.mixed", {}, shapeOf("mixed", false, 3))), "Several moves of different kinds"],
     [line("reaction", "M-18 0h34m-5 -4l5 4l-5 4"), "One move triggered another"],
     [area("veto-flag"), "A veto stands against this value"],
     [line("decision", "M0 -10v20"), "A deadline"],

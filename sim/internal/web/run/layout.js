@@ -5,12 +5,18 @@ import { widthOf } from "../labels.js";
 /** @import {Deadline, Mark, Run, Span} from "./types.js" */
 /** @import {Box} from "../labels.js" */
 /** @typedef {{left: number, right: number, xOf: (at: number) => number}} Axis */
+/** @typedef {{at: number, index?: number}} Decision index is that of the entry that brought it about */
+/** @typedef {{mark: Mark, rank: number, before: number}} Ranked its mark stays left of the grip at before */
+/**
+ * @typedef {Ranked & {others: Mark[], x: number, least: number, from: number, to: number}} Spot
+ *   It lies between the decisions at from and to, and the marks before it leave it no place left of least.
+ */
 
 export const MARK = 8; // px, the radius
 export const TRACK = 18; // px: the height of a fault, on a line or below it
 export const GRIP = 6; // px: half the width of the grip at a fault's end
 const PITCH = 2 * MARK + 2; // px from one mark to the next
-const FARTHEST = 5 * PITCH; // px that a mark may stand behind its time
+const FARTHEST = 3 * PITCH; // px that a mark may stand behind its time
 
 /** @type {Record<string, string>} the look of a node's fault; any other is one of links */
 export const TROUBLES = { crash: "down", wipe: "wiped", partition: "apart", isolate: "apart" };
@@ -104,39 +110,117 @@ export function tracksOf(faults, axis) {
 }
 
 /**
- * spread puts the marks of a row side by side, in order of time. Where there are too many, the one with the highest rank
- * stands for its neighbours, and lists them.
- * @param {{mark: Mark, rank: number, before: number}[]} ranked a mark stays left of the grip at before
- * @param {Axis} axis
- * @param {number[]} ends of the faults on the line, from the left; their grips stay free
+ * decisionsOf returns the times at which a bar changes, and the deadlines of the chosen plan.
+ * @param {Run} run
+ * @param {string | undefined} plan
+ * @returns {Decision[]}
  */
-export function spread(ranked, axis, ends) {
-  const most = Math.max(Math.floor((axis.right - axis.left) / PITCH), 1);
-  /** @type {{mark: Mark, rank: number, x: number, others: Mark[], before: number}[]} */
-  const placed = [];
-  for (const { mark, rank, before } of ranked.toSorted((a, b) => a.mark.at - b.mark.at)) {
-    const last = placed.at(-1);
-    const exact = axis.xOf(mark.at);
-    const least = (last?.x ?? -Infinity) + PITCH;
-    let x = Math.max(exact, least);
-    for (const end of ends) {
-      const ahead = end - MARK - GRIP;
-      if (Math.abs(x - end) < MARK + GRIP) x = x < end && ahead >= Math.max(least, axis.left) ? ahead : end + MARK + GRIP;
-    }
-    const hasRoom = x - exact <= FARTHEST && placed.length < most;
-    if (hasRoom || !last) {
-      placed.push({ mark, rank, x, others: [], before });
+export function decisionsOf(run, plan) {
+  const changes = run.course.spans.filter((span, i, all) => span.plan && span.plan === all[i - 1]?.plan);
+  return [...changes.map(({ from, index }) => ({ at: from, index })), ...deadlinesOf(run, plan)];
+}
+
+/**
+ * sideOf is negative if a move came before a decision, positive if it came after it, and 0 if the record does not say.
+ * @param {Mark} mark
+ * @param {Decision} decision
+ */
+function sideOf({ at, kind, told, refused }, decision) {
+  if (at !== decision.at) return at - decision.at;
+  if (!told?.index || !decision.index || kind === "waiting") return 0;
+  if (told.index === decision.index) return refused ? 1 : -1; // a late move can be the entry that closes the vote
+  return told.index - decision.index;
+}
+
+/**
+ * boundsOf returns the places of the decisions before and after a move.
+ * @param {Mark} mark
+ * @param {(Decision & {x: number})[]} decisions
+ * @param {Axis} axis
+ */
+function boundsOf(mark, decisions, axis) {
+  let [from, to] = [axis.left, axis.right];
+  for (const decision of decisions) {
+    const side = sideOf(mark, decision);
+    if (side > 0) from = Math.max(from, decision.x);
+    if (side < 0) to = Math.min(to, decision.x);
+  }
+  return { from, to };
+}
+
+/**
+ * areSame says whether two marks show the same move, by whichever capital.
+ * @param {Mark} a
+ * @param {Mark} b
+ */
+export const areSame = (a, b) => a.plan === b.plan && a.kind === b.kind && a.words[0] === b.words[0];
+
+/**
+ * spread puts the marks of a row side by side, in order of time, and none beyond a decision. Those that do not fit
+ * share the spot of the one with the highest rank. So do equal moves of several capitals that would touch.
+ * @param {Ranked[]} ranked
+ * @param {Axis} axis
+ * @param {number[]} ends of the faults on the line, from the left; their grips stay free if there is room
+ * @param {(Decision & {x: number})[]} decisions
+ */
+export function spread(ranked, axis, ends, decisions) {
+  /** @type {Spot[]} */
+  const spots = [];
+  for (const one of ranked.toSorted((a, b) => a.mark.at - b.mark.at)) {
+    const last = spots.at(-1);
+    const exact = axis.xOf(one.mark.at);
+    const { from, to } = boundsOf(one.mark, decisions, axis);
+    const x = Math.max(exact, (last?.x ?? -Infinity) + PITCH);
+    const least = Math.max(from, exact - PITCH, (last?.least ?? -Infinity) + PITCH);
+    const hasRoom = least <= to && x - exact <= FARTHEST;
+    const isInBloc = last?.to === to && x > exact && last.mark.lane !== one.mark.lane && areSame(last.mark, one.mark);
+    const canShare = last && from <= last.to && last.from <= to;
+    if (canShare && (isInBloc || !hasRoom)) {
+      share(last, one, from, to);
       continue;
     }
-    last.others.push(rank > last.rank ? last.mark : mark);
-    if (rank > last.rank) Object.assign(last, { mark, rank, before });
+    const clear = Math.min(clearOf(ends, x, Math.max(from, (last?.x ?? -Infinity) + PITCH), to), to);
+    spots.push({ ...one, others: [], x: clear, least: Math.min(least, to), from, to });
   }
   let limit = axis.right;
-  for (const one of placed.toReversed()) {
-    one.x = Math.min(one.x, limit, one.before - MARK - GRIP);
-    limit = one.x - PITCH;
+  for (const spot of spots.toReversed()) {
+    spot.x = Math.max(Math.min(spot.x, spot.to, limit, spot.before - MARK - GRIP), spot.least);
+    limit = spot.x - PITCH;
   }
-  return placed;
+  return spots;
+}
+
+/**
+ * share adds a mark to a spot. If a decision lies between their moves, the spot can only be on that decision.
+ * @param {Spot} spot
+ * @param {Ranked} one
+ * @param {number} from
+ * @param {number} to
+ */
+function share(spot, one, from, to) {
+  spot.others.push(one.rank > spot.rank ? spot.mark : one.mark);
+  if (one.rank > spot.rank) Object.assign(spot, one);
+  spot.from = Math.max(spot.from, from);
+  spot.to = Math.min(spot.to, to);
+  spot.least = Math.min(Math.max(spot.least, from), spot.to);
+  spot.x = Math.max(spot.x, spot.least);
+}
+
+/**
+ * clearOf returns a place near x that leaves the grips of faults free.
+ * @param {number[]} ends
+ * @param {number} x
+ * @param {number} from
+ * @param {number} to
+ */
+function clearOf(ends, x, from, to) {
+  for (const end of ends) {
+    if (Math.abs(x - end) >= MARK + GRIP) continue;
+    const [ahead, behind] = [end - MARK - GRIP, end + MARK + GRIP];
+    const goesAhead = (x < end || behind > to) && ahead >= from;
+    x = goesAhead ? ahead : behind;
+  }
+  return x;
 }
 
 /**

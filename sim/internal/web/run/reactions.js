@@ -9,16 +9,18 @@ import { MARK } from "./layout.js";
 const HEAD = 6; // px, the length of an arrow's head
 const BOW = 22; // px: how far the control point of an arrow within one row lies below it
 
+const movesOf = (/** @type {Geometry["marks"][number]} */ { mark, others }) => [mark, ...others];
+
 /**
  * reactionsOf returns an arrow for each reaction that is in the picture with its cause.
  * @param {Geometry["marks"]} marks
  * @param {Geometry["spans"]} spans
  */
 export function reactionsOf(marks, spans) {
-  return marks.flatMap((cause) => (cause.mark.setsOff ?? []).flatMap((step) => {
+  return marks.flatMap((cause) => movesOf(cause).flatMap((mark) => mark.setsOff ?? []).flatMap((step) => {
     const distance = (/** @type {Point} */ { x, y }) => Math.hypot(x - cause.x, y - cause.y);
     const [nearest] = pointsOf(step, marks, spans).sort((a, b) => distance(a) - distance(b));
-    return nearest ? [arrow(cause, nearest)] : [];
+    return nearest && nearest !== cause ? [arrow(cause, nearest)] : [];
   }));
 }
 
@@ -35,7 +37,8 @@ function pointsOf(step, marks, spans) {
     if (span.step?.index === step) return [{ x: Math.min(box.left + MARK, box.right), y }];
     return span.endStep?.index === step ? [{ x: box.right, y }] : [];
   });
-  return [...marks.filter(({ mark }) => mark.step?.index === step && mark.kind !== "arrival"), ...edges];
+  const moves = marks.filter((one) => movesOf(one).some((mark) => mark.step?.index === step && mark.kind !== "arrival"));
+  return [...moves, ...edges];
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import { s } from "../dom.js";
 import { widthOf, wrap } from "../labels.js";
-import { BAR, BOLD, INDENT, LINE, PAD, PLAIN, othersOf, stakeOf, versionsOf } from "./blocks.js";
+import { BAR, BOLD, INDENT, LINE, PAD, PLAIN, leftOfOthers, othersOf, stakeOf, versionsOf } from "./blocks.js";
 import { deadlinesOf, extentOf, placesIn, rectOf } from "./layout.js";
 
 /** @import {Box} from "../labels.js" */
@@ -39,7 +39,7 @@ export class Stakes {
       if (row) this.drawRow(row, slot);
     }
     if (!others || !stake || !parts.length) return;
-    const box = { left: frame.left, right: frame.width, top: others.top, bottom: others.bottom };
+    const box = { left: leftOfOthers(run, plan, frame), right: frame.width, top: others.top, bottom: others.bottom };
     const unplaced = stake.rows.filter(({ key }) => key.startsWith("term ") && !rows.some((slot) => slot.key === key)).length;
     const most = (box.bottom - box.top) / LINE;
     const lines = othersOf({ ...stake, more: (stake.more ?? 0) + unplaced }, box.right - box.left, most);

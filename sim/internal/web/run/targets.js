@@ -9,7 +9,7 @@ import { place } from "./layout.js";
 /** @import {Run, Step} from "./types.js" */
 /**
  * @typedef {{box: import("../labels.js").Box, rows: import("./details.js").Row[], at: number, seenBy?: number,
- *   told?: Step, isMark?: boolean}} Target
+ *   told?: Step, isMark?: boolean, count?: number}} Target
  */
 
 const NEAR = 12; // px: a click so near to a mark selects it
@@ -22,7 +22,9 @@ const NEAR = 12; // px: a click so near to a mark selects it
 export function targetsOf(run, { marks, spans }) {
   const moves = marks.map(({ mark, others, box }) => {
     const halves = run.course.marks.filter((other) => mark.wait && other.wait === mark.wait);
-    return { box, rows: [mark, ...halves, ...others].map(rowOfMark), at: mark.at, told: mark.told, isMark: true };
+    const inOrder = others.length ? run.course.marks.filter((one) => one === mark || others.includes(one)) : [mark];
+    const rows = [...inOrder, ...halves].map(rowOfMark);
+    return { box, rows, at: mark.at, told: mark.told, isMark: true, count: inOrder.length };
   });
   const faults = spans.filter(({ span, lane }) => lane && span.kind !== "leader")
     .map(({ span, box }) => ({ box, rows: rowsOfFault(run, span), at: span.from, seenBy: span.seenBy }));
@@ -52,7 +54,9 @@ export function targetAt(targets, x, y) {
 export function drawButtons(el, run, targets, select) {
   targets.forEach((target, i) => {
     const button = el.children[i] ?? el.appendChild(h("button.selects", { type: "button" }));
-    button.setAttribute("aria-label", `${when(target.at, run)}: ${target.rows[0].text}`);
+    const { at, rows, count = 1 } = target;
+    const first = `${when(at, run)}: ${rows[0].text}`;
+    button.setAttribute("aria-label", count > 1 ? `${count} moves, beginning with: ${rows[0].text}` : first);
     button.onclick = () => select(target);
     place(button, target.box);
   });

@@ -4,7 +4,7 @@
 /**
  * @typedef {{kind: string, from: number, to: number, open?: boolean, lanes?: number[], plan?: string, words: string[], step?: ScriptStep,
  *   endStep?: ScriptStep, arrows?: [number, number][], atDeadline?: boolean, stage?: string, version?: number, count?: number,
- *   told?: number[], seenBy?: number}} Span
+ *   told?: number[], seenBy?: number, index?: number}} Span
  */
 /**
  * @typedef {{kind: string, verb?: string, at: number, lane: number, plan?: string, to?: number, open?: boolean, refused?: boolean, givenUp?: boolean,

@@ -283,11 +283,11 @@
       const parts = run.live || run.still ? liveParts(run) : simulatedParts(run);
       const total = { moment: 0, idle: 0 };
       for (const p of parts) total[p.kind] += p.weight;
-      const share = { moment: total.idle ? MOMENTS : 1, idle: total.moment ? 1 - MOMENTS : 1 };
+      const share2 = { moment: total.idle ? MOMENTS : 1, idle: total.moment ? 1 - MOMENTS : 1 };
       let x = 0;
       for (const p of parts) {
         p.x0 = x;
-        x += total[p.kind] ? share[p.kind] * p.weight / total[p.kind] : 0;
+        x += total[p.kind] ? share2[p.kind] * p.weight / total[p.kind] : 0;
         p.x1 = x;
       }
       for (const p of parts) {
@@ -1218,12 +1218,12 @@
       const size = Math.max(24, this.least);
       const half = width / scale2 / 2;
       const view2 = { left: CENTRE - half, right: CENTRE + half, top, bottom };
-      const sideOf = ({ x }) => x < CENTRE - 1 ? { ...view2, right: CENTRE - 3 } : x > CENTRE + 1 ? { ...view2, left: CENTRE + 3 } : view2;
+      const sideOf2 = ({ x }) => x < CENTRE - 1 ? { ...view2, right: CENTRE - 3 } : x > CENTRE + 1 ? { ...view2, left: CENTRE + 3 } : view2;
       return { view: view2, labels: this.places.map((p, i) => ({
         text: this.run.capitals[i].name,
         size,
         anchor: "middle",
-        room: sideOf(p),
+        room: sideOf2(p),
         x: p.x + 20 * Math.cos(p.a),
         y: isAbove(p) ? p.y - this.node - 12 : p.y + this.node + 8 + 0.9 * size
       })) };
@@ -1362,8 +1362,8 @@
       if (this.places.length > FEW) return 0.5;
       const others = this.places.filter((place2) => place2 !== p && place2 !== q2);
       const links = others.flatMap((a, i) => others.slice(0, i).map((b) => [a, b]));
-      const room = (share) => Math.min(ENOUGH, ...links.map(([a, b]) => distanceToLine(along(p, q2, share), a, b)));
-      return [0.5, 0.42, 0.38, 0.33, 0.28].reduce((best, share) => room(share) > room(best) ? share : best);
+      const room = (share2) => Math.min(ENOUGH, ...links.map(([a, b]) => distanceToLine(along(p, q2, share2), a, b)));
+      return [0.5, 0.42, 0.38, 0.33, 0.28].reduce((best, share2) => room(share2) > room(best) ? share2 : best);
     }
     sentence(leader, roles, reach, lines, voteless) {
       const { run } = this;
@@ -1405,8 +1405,8 @@
   function same(a, b) {
     return !!a.cut === !!b.cut && !!a.held === !!b.held && (a.drop ?? 0) === (b.drop ?? 0) && (a.slow ?? 0) === (b.slow ?? 0) && !!a.entries === !!b.entries;
   }
-  function along(a, b, share) {
-    return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
+  function along(a, b, share2) {
+    return { x: a.x + (b.x - a.x) * share2, y: a.y + (b.y - a.y) * share2 };
   }
   function arrow(p, q2, at3, size = 9) {
     const [x, y] = [p.x + (q2.x - p.x) * at3, p.y + (q2.y - p.y) * at3];
@@ -1745,6 +1745,13 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     logsTime() {
       const index = this.liveIndex();
       return index ? this.seenCommitted(index) : this.moment.t;
+    }
+    /**
+     * fitNetwork limits the height of the diagram.
+     * @param {number} height the px that the first screen has for it
+     */
+    fitNetwork(height = Infinity) {
+      this.picture.style.setProperty("--room", Number.isFinite(height) ? `${Math.floor(height)}px` : "");
     }
     /** liveIndex returns the index of the move at which a live page stands, or 0. */
     liveIndex() {
@@ -2266,7 +2273,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   var TRACK = 18;
   var GRIP = 6;
   var PITCH = 2 * MARK + 2;
-  var FARTHEST = 5 * PITCH;
+  var FARTHEST = 3 * PITCH;
   var TROUBLES = { crash: "down", wipe: "wiped", partition: "apart", isolate: "apart" };
   var isUnfolded = (run, chosen, plan) => plan === chosen || run.plans.size <= 2;
   function marksOf(run, plan) {
@@ -2302,32 +2309,67 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       return track;
     });
   }
-  function spread(ranked, axis, ends) {
-    const most = Math.max(Math.floor((axis.right - axis.left) / PITCH), 1);
-    const placed = [];
-    for (const { mark: mark2, rank: rank2, before } of ranked.toSorted((a, b) => a.mark.at - b.mark.at)) {
-      const last = placed.at(-1);
-      const exact = axis.xOf(mark2.at);
-      const least = (last?.x ?? -Infinity) + PITCH;
-      let x = Math.max(exact, least);
-      for (const end of ends) {
-        const ahead = end - MARK - GRIP;
-        if (Math.abs(x - end) < MARK + GRIP) x = x < end && ahead >= Math.max(least, axis.left) ? ahead : end + MARK + GRIP;
-      }
-      const hasRoom = x - exact <= FARTHEST && placed.length < most;
-      if (hasRoom || !last) {
-        placed.push({ mark: mark2, rank: rank2, x, others: [], before });
+  function decisionsOf(run, plan) {
+    const changes = run.course.spans.filter((span, i, all) => span.plan && span.plan === all[i - 1]?.plan);
+    return [...changes.map(({ from, index }) => ({ at: from, index })), ...deadlinesOf(run, plan)];
+  }
+  function sideOf({ at: at3, kind, told, refused }, decision) {
+    if (at3 !== decision.at) return at3 - decision.at;
+    if (!told?.index || !decision.index || kind === "waiting") return 0;
+    if (told.index === decision.index) return refused ? 1 : -1;
+    return told.index - decision.index;
+  }
+  function boundsOf(mark2, decisions, axis) {
+    let [from, to2] = [axis.left, axis.right];
+    for (const decision of decisions) {
+      const side = sideOf(mark2, decision);
+      if (side > 0) from = Math.max(from, decision.x);
+      if (side < 0) to2 = Math.min(to2, decision.x);
+    }
+    return { from, to: to2 };
+  }
+  var areSame = (a, b) => a.plan === b.plan && a.kind === b.kind && a.words[0] === b.words[0];
+  function spread(ranked, axis, ends, decisions) {
+    const spots = [];
+    for (const one of ranked.toSorted((a, b) => a.mark.at - b.mark.at)) {
+      const last = spots.at(-1);
+      const exact = axis.xOf(one.mark.at);
+      const { from, to: to2 } = boundsOf(one.mark, decisions, axis);
+      const x = Math.max(exact, (last?.x ?? -Infinity) + PITCH);
+      const least = Math.max(from, exact - PITCH, (last?.least ?? -Infinity) + PITCH);
+      const hasRoom = least <= to2 && x - exact <= FARTHEST;
+      const isInBloc = last?.to === to2 && x > exact && last.mark.lane !== one.mark.lane && areSame(last.mark, one.mark);
+      const canShare = last && from <= last.to && last.from <= to2;
+      if (canShare && (isInBloc || !hasRoom)) {
+        share(last, one, from, to2);
         continue;
       }
-      last.others.push(rank2 > last.rank ? last.mark : mark2);
-      if (rank2 > last.rank) Object.assign(last, { mark: mark2, rank: rank2, before });
+      const clear = Math.min(clearOf(ends, x, Math.max(from, (last?.x ?? -Infinity) + PITCH), to2), to2);
+      spots.push({ ...one, others: [], x: clear, least: Math.min(least, to2), from, to: to2 });
     }
     let limit = axis.right;
-    for (const one of placed.toReversed()) {
-      one.x = Math.min(one.x, limit, one.before - MARK - GRIP);
-      limit = one.x - PITCH;
+    for (const spot of spots.toReversed()) {
+      spot.x = Math.max(Math.min(spot.x, spot.to, limit, spot.before - MARK - GRIP), spot.least);
+      limit = spot.x - PITCH;
     }
-    return placed;
+    return spots;
+  }
+  function share(spot, one, from, to2) {
+    spot.others.push(one.rank > spot.rank ? spot.mark : one.mark);
+    if (one.rank > spot.rank) Object.assign(spot, one);
+    spot.from = Math.max(spot.from, from);
+    spot.to = Math.min(spot.to, to2);
+    spot.least = Math.min(Math.max(spot.least, from), spot.to);
+    spot.x = Math.max(spot.x, spot.least);
+  }
+  function clearOf(ends, x, from, to2) {
+    for (const end of ends) {
+      if (Math.abs(x - end) >= MARK + GRIP) continue;
+      const [ahead, behind] = [end - MARK - GRIP, end + MARK + GRIP];
+      const goesAhead = (x < end || behind > to2) && ahead >= from;
+      x = goesAhead ? ahead : behind;
+    }
+    return x;
   }
   function place(el, { left, top, right, bottom }) {
     Object.assign(el.style, { left: `${left}px`, top: `${top}px`, width: `${right - left}px`, height: `${bottom - top}px` });
@@ -5230,125 +5272,6 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     );
   }
 
-  // sim/internal/web/run/answers.js
-  var GAP = 16;
-  var HALF = 11;
-  var TWO_LINES = 38;
-  var THREE_LINES = 48;
-  var Answers = class {
-    constructor() {
-      this.heading = h("p.sub.answers-to");
-      this.list = h("ul.parties", { "aria-label": "Votes" });
-      this.detail = h("div.card.answer-detail", { role: "status", hidden: true });
-      this.el = h("div", { onkeydown: (e) => this.key(e) }, this.heading, this.list, this.detail);
-      this.rows = /* @__PURE__ */ new Map();
-      this.troubles = /* @__PURE__ */ new Map();
-      this.opened = "";
-      this.redraw = () => {
-      };
-    }
-    /**
-     * @param {Run} run
-     * @param {Frame} frame
-     * @param {Plan | undefined} plan as it is at the moment
-     */
-    show(run, frame, plan) {
-      this.redraw = () => this.show(run, frame, plan);
-      this.el.hidden = !plan?.version;
-      if (!plan?.version) return;
-      this.list.classList.toggle("signs", frame.isNarrow);
-      this.heading.hidden = frame.isNarrow;
-      const heading = plan.version > 1 ? `Vote on version ${plan.version}` : "Vote";
-      setText(this.heading, frame.blocks.length > 1 ? "Vote on selected plan" : heading);
-      place(this.heading, { left: frame.right + GAP, right: frame.width, top: frame.lanesTop - 1, bottom: frame.lanesTop + 16 });
-      this.detail.hidden = true;
-      const parties = new Map(plan.parties.map((party) => [party.id, party]));
-      const wordOf = (id) => plan.laterVoters?.includes(id) ? "not in this stage" : "does not vote";
-      const items = frame.lanes.filter((lane) => run.capitals[lane.capital]).map((lane) => {
-        const members = lane.capitals.map((c) => run.capitals[c]).filter(Boolean);
-        const party = sharedAnswer(members.map(({ id: id2, name }) => parties.get(id2) ?? { id: id2, name, sign: "outside", word: wordOf(id2) }));
-        const { id } = party;
-        if (id === this.opened) this.showDetail(party, frame, lane);
-        return this.showRow(party, frame, lane);
-      });
-      const isSame = items.length === this.list.children.length && items.every((el, i) => el === this.list.children[i]);
-      if (!isSame) put(this.list, items);
-    }
-    /**
-     * @param {Party} party
-     * @param {Frame} frame
-     * @param {Lane} lane
-     */
-    showRow(party, frame, lane) {
-      const row2 = this.rows.get(party.id) ?? this.newRow(party.id);
-      const trouble = this.troubles.get(party.id);
-      const isOpen = party.id === this.opened;
-      const state = JSON.stringify([party, trouble, isOpen, lane, frame.width]);
-      if (state === row2.state) return row2.el;
-      row2.state = state;
-      const y = lane.y - (frame.isNarrow && frame.namesAbove ? 32 : 0);
-      const [left, right] = frame.isNarrow ? [0, frame.namesAt - 2] : [frame.right + GAP, frame.width];
-      const height = lane.box.bottom - lane.box.top;
-      const isHigh = height >= TWO_LINES && !frame.isNarrow;
-      const room = (right - left - 20) * (height >= THREE_LINES ? 1.6 : 1);
-      const note = isHigh && notesOf(party).find((words) => widthOf(words, 11.5) < room);
-      place(row2.el, { left, right, top: y - HALF, bottom: y + HALF });
-      row2.el.className = `party ${party.sign || "none"}`;
-      row2.button.setAttribute("aria-expanded", String(isOpen));
-      const word = h(frame.isNarrow || trouble && !isHigh ? "span.sr" : "span.says", {}, party.word);
-      const below = trouble ? h(frame.isNarrow ? "span.sr" : "span.hindered", {}, trouble) : note && h("span.sub", {}, note);
-      put(row2.button, sign(party.sign), h("span.sr", {}, party.name), word, below);
-      return row2.el;
-    }
-    /** @param {string} id */
-    newRow(id) {
-      const onclick = () => {
-        button.focus();
-        this.open(id === this.opened ? "" : id);
-      };
-      const button = h("button", { type: "button", onclick, onblur: () => queueMicrotask(() => this.close(id)) });
-      const row2 = { el: h("li", {}, button), button, state: "" };
-      this.rows.set(id, row2);
-      return row2;
-    }
-    /**
-     * @param {Party} party
-     * @param {Frame} frame
-     * @param {Lane} lane
-     */
-    showDetail(party, frame, lane) {
-      const limit = party.points !== void 0 && party.walkAway !== void 0 && `walks away below ${party.walkAway}`;
-      const lines = [this.troubles.get(party.id), ...notesOf(party), limit].filter(Boolean);
-      put(this.detail, h("b", {}, `${party.name}: ${party.word}`), lines.map((words) => h("p", {}, words)));
-      Object.assign(this.detail.style, { top: `${lane.y + HALF + 2}px`, right: frame.isNarrow ? "" : "0" });
-      this.detail.hidden = false;
-    }
-    /** @param {string} id */
-    open(id) {
-      this.opened = id;
-      this.redraw();
-    }
-    /** @param {string} id */
-    close(id) {
-      if (id === this.opened) this.open("");
-    }
-    /** @param {KeyboardEvent} e */
-    key(e) {
-      if (e.key !== "Escape" || !this.opened) return;
-      e.stopPropagation();
-      this.open("");
-    }
-  };
-  function sharedAnswer(all) {
-    if (all.length === 1) return all[0];
-    const shared = { id: all[0].id, name: all.map(({ name }) => name).join(", "), sign: all[0].sign, word: all[0].word };
-    return all.every(({ word }) => word === shared.word) ? shared : { ...shared, sign: "", word: "votes differ" };
-  }
-  function notesOf({ fault = "", why = "", detail = "", points }) {
-    const worth = points === void 0 ? "" : `${points} ${points === 1 ? "point" : "points"}`;
-    return [fault, worth, why || detail].filter(Boolean);
-  }
-
   // sim/internal/web/run/blocks.js
   var BAR2 = 22;
   var LINE = 15;
@@ -5387,6 +5310,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       ...flags.map((flag) => want(flag, flag.words.at(room < 2 * WIDEST ? -1 : 0)))
     ];
   }
+  function leftOfOthers(run, plan, frame) {
+    return frame.xOf(run.course.spans.find((span) => span.plan === plan)?.from ?? run.start);
+  }
   function othersOf({ others = [], more }, width, most) {
     const linesWith = (n2) => {
       const rest = n2 < others.length && count(others.length - n2, more ? "unchanged term" : "more term");
@@ -5417,7 +5343,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const stake = isUnfolded(run, frame.plan, plan) ? stakeOf(run, plan) : void 0;
       const bar2 = slot(plan, wrap(title, room, BOLD), BAR2);
       const mostIfWide = stake?.more ? 1 : 2;
-      const lines = stake ? othersOf(stake, frame.width - frame.left, frame.isNarrow ? MOST_LINES : mostIfWide).length : 0;
+      const width = frame.width - leftOfOthers(run, plan, frame);
+      const lines = stake ? othersOf(stake, width, frame.isNarrow ? MOST_LINES : mostIfWide).length : 0;
       const name = stake?.rows.some(({ key }) => key.startsWith("term ")) && !stake.more ? "Other terms" : "Terms";
       const others = lines ? slot("others", [name], lines * LINE) : void 0;
       const rows = (stake?.rows ?? []).map((row2) => slot(row2.key, wrap(row2.name, room, PLAIN), heightOf(row2, frame)));
@@ -5530,12 +5457,16 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   // sim/internal/web/run/frame.js
   var SIZE2 = 13;
   var RULER = 23;
+  var NAME_ABOVE = 19;
+  var BELOW_LINE = 29;
   var WIDEST_NAME = 230;
   var LEAST_NAME = 56;
   var ANSWERS = 190;
   var SIGN = 26;
   var NARROW2 = 640;
   var BELOW = 128;
+  var BESIDE_LOGS = 28;
+  var LEAST_NETWORK = 104;
   var HIGH_ROW = 34;
   var LOWEST_ROW = 23;
   var Frame = class _Frame {
@@ -5567,8 +5498,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.height = 0;
       const room = innerHeight - taken - BELOW;
       const isCrowded = run.plans.size > 1;
-      this.fitLanes(run, rows, names, room - (run.political ? 0 : heightOfLogs(run, isCrowded)));
+      const ofNodes = run.political ? 0 : Math.max(heightOfLogs(run, isCrowded), LEAST_NETWORK - BESIDE_LOGS);
+      this.fitLanes(run, rows, names, room - ofNodes);
       this.roomForLogs = this.isNarrow ? Infinity : room - this.height;
+      const forNetwork = this.roomForLogs + BESIDE_LOGS;
+      this.roomForNetwork = forNetwork + LINE >= LEAST_NETWORK ? Math.max(forNetwork, LEAST_NETWORK) : Infinity;
     }
     /**
      * fitLanes makes the rows as high as the room allows.
@@ -5593,7 +5527,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      */
     placeLanes(run, rows, names, row2) {
       const { width } = this;
-      const above = this.namesAbove ? 42 : Math.min(row2 - MARK - 1, 27);
+      const above = this.namesAbove ? NAME_ABOVE + 13 : Math.min(row2 - MARK - 1, 27);
       let bottom = this.lanesTop + Math.max(27 - above, 0);
       this.lanes = rows.map((capitals) => {
         const [capital] = capitals;
@@ -5606,7 +5540,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         const hasWait = run.course.marks.some(({ kind, lane }) => kind === "waiting" && lane === capital);
         const ofWait = hasWait && row2 >= HIGH_ROW ? LINE + 2 : 0;
         const below = Math.max(row2 - above, this.roomBelow(run, capital), ofWait);
-        bottom = y + Math.max(below, this.namesAbove ? 0 : ofName, this.isNarrow ? ofFault + 2 : 0);
+        bottom = y + Math.max(below, this.namesAbove ? BELOW_LINE : ofName, this.isNarrow ? ofFault + 2 : 0);
         return { name: run.capitals[capital].name, capital, capitals, lines, y, box: { left: this.left, right: this.right, top: start, bottom } };
       });
       this.height = bottom + 4;
@@ -5647,7 +5581,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     }
     /** @param {Lane} lane */
     boxOfName({ lines: [name], y }) {
-      const top = y - (this.namesAbove ? 44 : 12);
+      const top = y - 12 - (this.namesAbove ? NAME_ABOVE : 0);
       return { left: this.namesAt - 3, right: Math.min(this.namesAt + widthOf(name, SIZE2), this.right), top, bottom: top + LOWEST_ROW };
     }
     /** @param {number} capital */
@@ -5670,14 +5604,134 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     return names.length > 1 ? [`${names.join(", ")} ▸`, `${names[0]} and ${names.length - 1} more ▸`] : [names[0], names[0]];
   }
 
+  // sim/internal/web/run/answers.js
+  var GAP = 16;
+  var HALF = 11;
+  var TWO_LINES = 38;
+  var THREE_LINES = 48;
+  var Answers = class {
+    constructor() {
+      this.heading = h("p.sub.answers-to");
+      this.list = h("ul.parties", { "aria-label": "Votes" });
+      this.detail = h("div.card.answer-detail", { role: "status", hidden: true });
+      this.el = h("div", { onkeydown: (e) => this.key(e) }, this.heading, this.list, this.detail);
+      this.rows = /* @__PURE__ */ new Map();
+      this.troubles = /* @__PURE__ */ new Map();
+      this.opened = "";
+      this.redraw = () => {
+      };
+    }
+    /**
+     * @param {Run} run
+     * @param {Frame} frame
+     * @param {Plan | undefined} plan as it is at the moment
+     */
+    show(run, frame, plan) {
+      this.redraw = () => this.show(run, frame, plan);
+      this.el.hidden = !plan?.version;
+      if (!plan?.version) return;
+      this.list.classList.toggle("signs", frame.isNarrow);
+      this.heading.hidden = frame.isNarrow;
+      const heading = plan.version > 1 ? `Vote on version ${plan.version}` : "Vote";
+      setText(this.heading, frame.blocks.length > 1 ? "Vote on selected plan" : heading);
+      place(this.heading, { left: frame.right + GAP, right: frame.width, top: frame.lanesTop - 1, bottom: frame.lanesTop + 16 });
+      this.detail.hidden = true;
+      const parties = new Map(plan.parties.map((party) => [party.id, party]));
+      const wordOf = (id) => plan.laterVoters?.includes(id) ? "not in this stage" : "does not vote";
+      const items = frame.lanes.filter((lane) => run.capitals[lane.capital]).map((lane) => {
+        const members = lane.capitals.map((c) => run.capitals[c]).filter(Boolean);
+        const party = sharedAnswer(members.map(({ id: id2, name }) => parties.get(id2) ?? { id: id2, name, sign: "outside", word: wordOf(id2) }));
+        const { id } = party;
+        if (id === this.opened) this.showDetail(party, frame, lane);
+        return this.showRow(party, frame, lane);
+      });
+      const isSame = items.length === this.list.children.length && items.every((el, i) => el === this.list.children[i]);
+      if (!isSame) put(this.list, items);
+    }
+    /**
+     * @param {Party} party
+     * @param {Frame} frame
+     * @param {Lane} lane
+     */
+    showRow(party, frame, lane) {
+      const row2 = this.rows.get(party.id) ?? this.newRow(party.id);
+      const trouble = this.troubles.get(party.id);
+      const isOpen = party.id === this.opened;
+      const state = JSON.stringify([party, trouble, isOpen, lane, frame.width]);
+      if (state === row2.state) return row2.el;
+      row2.state = state;
+      const y = lane.y - (frame.namesAbove ? NAME_ABOVE : 0);
+      const [left, right] = frame.isNarrow ? [0, frame.namesAt - 2] : [frame.right + GAP, frame.width];
+      const height = lane.box.bottom - lane.box.top;
+      const isHigh = height >= TWO_LINES && !frame.isNarrow;
+      const room = (right - left - 20) * (height >= THREE_LINES ? 1.6 : 1);
+      const note = isHigh && notesOf(party).find((words) => widthOf(words, 11.5) < room);
+      place(row2.el, { left, right, top: y - HALF, bottom: y + HALF });
+      row2.el.className = `party ${party.sign || "none"}`;
+      row2.button.setAttribute("aria-expanded", String(isOpen));
+      const word = h(frame.isNarrow || trouble && !isHigh ? "span.sr" : "span.says", {}, party.word);
+      const below = trouble ? h(frame.isNarrow ? "span.sr" : "span.hindered", {}, trouble) : note && h("span.sub", {}, note);
+      put(row2.button, sign(party.sign), h("span.sr", {}, party.name), word, below);
+      return row2.el;
+    }
+    /** @param {string} id */
+    newRow(id) {
+      const onclick = () => {
+        button.focus();
+        this.open(id === this.opened ? "" : id);
+      };
+      const button = h("button", { type: "button", onclick, onblur: () => queueMicrotask(() => this.close(id)) });
+      const row2 = { el: h("li", {}, button), button, state: "" };
+      this.rows.set(id, row2);
+      return row2;
+    }
+    /**
+     * @param {Party} party
+     * @param {Frame} frame
+     * @param {Lane} lane
+     */
+    showDetail(party, frame, lane) {
+      const limit = party.points !== void 0 && party.walkAway !== void 0 && `walks away below ${party.walkAway}`;
+      const lines = [this.troubles.get(party.id), ...notesOf(party), limit].filter(Boolean);
+      put(this.detail, h("b", {}, `${party.name}: ${party.word}`), lines.map((words) => h("p", {}, words)));
+      Object.assign(this.detail.style, { top: `${lane.y + HALF + 2}px`, right: frame.isNarrow ? "" : "0" });
+      this.detail.hidden = false;
+    }
+    /** @param {string} id */
+    open(id) {
+      this.opened = id;
+      this.redraw();
+    }
+    /** @param {string} id */
+    close(id) {
+      if (id === this.opened) this.open("");
+    }
+    /** @param {KeyboardEvent} e */
+    key(e) {
+      if (e.key !== "Escape" || !this.opened) return;
+      e.stopPropagation();
+      this.open("");
+    }
+  };
+  function sharedAnswer(all) {
+    if (all.length === 1) return all[0];
+    const shared = { id: all[0].id, name: all.map(({ name }) => name).join(", "), sign: all[0].sign, word: all[0].word };
+    return all.every(({ word }) => word === shared.word) ? shared : { ...shared, sign: "", word: "votes differ" };
+  }
+  function notesOf({ fault = "", why = "", detail = "", points }) {
+    const worth = points === void 0 ? "" : `${points} ${points === 1 ? "point" : "points"}`;
+    return [fault, worth, why || detail].filter(Boolean);
+  }
+
   // sim/internal/web/run/reactions.js
   var HEAD = 6;
   var BOW = 22;
+  var movesOf = ({ mark: mark2, others }) => [mark2, ...others];
   function reactionsOf(marks, spans) {
-    return marks.flatMap((cause) => (cause.mark.setsOff ?? []).flatMap((step) => {
+    return marks.flatMap((cause) => movesOf(cause).flatMap((mark2) => mark2.setsOff ?? []).flatMap((step) => {
       const distance2 = ({ x, y }) => Math.hypot(x - cause.x, y - cause.y);
       const [nearest] = pointsOf(step, marks, spans).sort((a, b) => distance2(a) - distance2(b));
-      return nearest ? [arrow2(cause, nearest)] : [];
+      return nearest && nearest !== cause ? [arrow2(cause, nearest)] : [];
     }));
   }
   function pointsOf(step, marks, spans) {
@@ -5686,7 +5740,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       if (span.step?.index === step) return [{ x: Math.min(box.left + MARK, box.right), y }];
       return span.endStep?.index === step ? [{ x: box.right, y }] : [];
     });
-    return [...marks.filter(({ mark: mark2 }) => mark2.step?.index === step && mark2.kind !== "arrival"), ...edges];
+    const moves = marks.filter((one) => movesOf(one).some((mark2) => mark2.step?.index === step && mark2.kind !== "arrival"));
+    return [...moves, ...edges];
   }
   function arrow2(from, to2) {
     const bow = Math.abs(from.y - to2.y) < MARK ? BOW : 0;
@@ -5791,7 +5846,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         if (row2) this.drawRow(row2, slot);
       }
       if (!others || !stake || !parts.length) return;
-      const box = { left: frame.left, right: frame.width, top: others.top, bottom: others.bottom };
+      const box = { left: leftOfOthers(run, plan, frame), right: frame.width, top: others.top, bottom: others.bottom };
       const unplaced = stake.rows.filter(({ key }) => key.startsWith("term ") && !rows.some((slot) => slot.key === key)).length;
       const most = (box.bottom - box.top) / LINE;
       const lines = othersOf({ ...stake, more: (stake.more ?? 0) + unplaced }, box.right - box.left, most);
@@ -5913,7 +5968,10 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     abstain: "M-4 0h8",
     condition: "M-4.5 0h2m1.5 0h2m1.5 0h2"
   };
+  var STRIKE = { x1: -11, y1: 7, x2: 11, y2: -7 };
   var MOST_DIRECTIONS = 6;
+  var MOST_TOLD = 30;
+  var NEARER = 1.5;
   var Drawing = class {
     /**
      * @param {import("./types.js").Run} run
@@ -5930,6 +5988,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.labels = [];
       this.grips = [];
       this.solids = [];
+      this.decisions = decisionsOf(run, frame.plan).filter(({ at: at3 }) => frame.reaches(at3)).map((one) => ({ ...one, x: frame.xOf(one.at) }));
       const phases = run.course.spans.filter((span) => span.plan && span.plan === frame.plan && frame.reaches(span.from));
       const decisions = phases.filter((span, i) => span.kind !== "open" && phases[i - 1]?.kind === "open");
       this.hasUnobserved = run.live && !run.political && run.observedFrom >= 1e3;
@@ -5948,7 +6007,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.drawTies();
       this.shapes.push(...reactionsOf(this.marks, this.spans));
       const ruler2 = rulerOf(frame, run, [...decisions.map((span) => span.from), ...deadlines.filter((one) => !one.isUnused).map(({ at: at3 }) => at3)]);
-      this.elements = [ruler2, stakes.poles, this.shapes, stakes.shapes, this.marks.map(({ el }) => el), this.writeLabels(this.marks)];
+      const groups = frame.isNarrow ? frame.lanes.map((lane) => groupOf(lane, frame.width)) : [];
+      this.elements = [groups, ruler2, stakes.poles, this.shapes, stakes.shapes, this.marks.map(({ el }) => el), this.writeLabels(this.marks)];
       const { width, height, left, right, plan, lanes } = frame;
       this.geometry = {
         width,
@@ -5974,10 +6034,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {string} look
      * @param {{text: string, x: number, y: number, anchor?: string}[]} forms
      * @param {string} [once] of the labels with this key, only one is written
+     * @param {PlacedMark[]} [owners] the marks that it names
      */
-    label(rank2, look, forms, once) {
+    label(rank2, look, forms, once, owners) {
       const size = look === "plain" || look === "of-phase" ? PLAIN : SIZE2;
-      this.labels.push({ rank: rank2, look, once, forms: forms.map((form) => ({ size, anchor: "start", ...form })) });
+      this.labels.push({ rank: rank2, look, once, owners, forms: forms.map((form) => ({ size, anchor: "start", ...form })) });
     }
     /** @param {PlacedMark[]} marks */
     writeLabels(marks) {
@@ -5985,13 +6046,14 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const taken = marks.map(({ x, y }) => ({ left: x - MARK + 2, right: x + MARK - 2, top: y - MARK, bottom: y + MARK }));
       taken.push(...this.grips);
       const told = /* @__PURE__ */ new Set();
-      return this.labels.sort((a, b) => b.rank - a.rank).flatMap(({ look, forms, once }) => {
+      return this.labels.sort((a, b) => b.rank - a.rank).flatMap(({ look, forms, once, owners }) => {
         if (once && told.has(once)) return [];
         const form = forms.find((words) => {
           const box = boxOf(words);
           const isInPicture = box.left >= frame.left - 2 * MARK - 4 && box.right <= frame.right + MARK && box.bottom <= frame.height;
           const isOnOther = !words.isInside && this.solids.some((other) => crosses(box, other));
-          return isInPicture && !isOnOther && !taken.some((other) => crosses(box, other));
+          const isFree = isInPicture && !isOnOther && !taken.some((other) => crosses(box, other));
+          return isFree && (!owners || isNearestTo(owners, box, marks));
         });
         if (!form) return [];
         taken.push(boxOf(form));
@@ -6043,7 +6105,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     drawLane(lane) {
       const { frame, run } = this;
       const { lines, capital, y } = lane;
-      const first = frame.namesAbove ? y - 28 - (lines.length - 1) * LINE : y + 4 - (lines.length - 1) * LINE / 2;
+      const first = frame.namesAbove ? y - NAME_ABOVE + 4 - (lines.length - 1) * LINE : y + 4 - (lines.length - 1) * LINE / 2;
+      if (frame.namesAbove) {
+        const right = frame.namesAt + Math.max(...lines.map((text) => widthOf(text, SIZE2)));
+        this.grips.push({ left: 0, right, top: lane.box.top, bottom: y - MARK });
+      }
       this.shapes.push(...lines.map((text, i) => s("text.name", { x: frame.namesAt, y: first + i * LINE }, text)));
       this.shapes.push(s("path.lane", { d: `M${frame.left} ${y}H${frame.right}` }));
       for (const span of run.course.spans) {
@@ -6145,51 +6211,56 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         return { mark: mark2, rank: this.rankOf(mark2), before: caused ? endsOf(caused.box)[0] : Infinity };
       });
       const groups = [];
-      for (const { mark: mark2, rank: rank2, x, others } of spread(ranked, this.frame, ends)) {
+      for (const { mark: mark2, rank: rank2, x, others } of spread(ranked, this.frame, ends, this.decisions)) {
         const box = { left: x - MARK, right: x + MARK, top: y - MARK, bottom: y + MARK };
-        const placed = { mark: mark2, lane, x, y, box, rank: rank2, others, el: this.drawMark(mark2, x, y, others.length) };
+        const placed = { mark: mark2, lane, x, y, box, rank: rank2, others, el: this.drawMark(mark2, x, y, others) };
         if (!groups.length || !areAlike(this.marks[this.marks.length - 1], placed)) groups.push([]);
         groups[groups.length - 1].push(placed);
         this.marks.push(placed);
-        if (mark2.kind === "waiting" && !mark2.givenUp) this.drawWait(placed);
+        const waiting = [mark2, ...others].filter(({ kind, givenUp }) => kind === "waiting" && !givenUp);
+        for (const one of waiting) this.drawWait(one, x, y);
       }
-      for (const group of groups) this.nameMark(group[0], group.length);
+      for (const group of groups) this.nameMark(group);
     }
-    /** @param {PlacedMark} placed */
-    drawWait({ mark: mark2, x, y }) {
+    /**
+     * @param {Mark} mark
+     * @param {number} x
+     * @param {number} y
+     */
+    drawWait(mark2, x, y) {
       const end = mark2.open ? this.frame.right : this.frame.xOf(mark2.to ?? mark2.at);
       this.shapes.push(s(`path.waits.${lookOf(mark2)}`, { d: `M${x} ${y + MARK + 1}H${end}` }));
     }
     /**
      * nameMark writes what a mark is, and what it is about if there is room: beside it or, in a high row, below or above it.
-     * @param {PlacedMark} placed
-     * @param {number} alike how many marks of its kind begin with it, side by side
+     * @param {PlacedMark[]} group marks of one kind, side by side
      */
-    nameMark({ mark: mark2, lane, x, y, rank: rank2, others }, alike) {
-      const more = others.length;
-      const own = more ? [`and ${more} more`, `+${more}`] : mark2.words;
-      if (!lane) return this.label(RANK.usual, "of-phase", own.map((text) => ({ text, x: x + MARK + 3, y: y + 5 })));
-      const plain = alike > 1 && lane.capitals.length === 1 ? [`${own.at(-1)} (${alike})`] : own;
+    nameMark(group) {
+      const [{ mark: mark2, lane, x, y, rank: rank2, others }] = group;
+      const isMixed = others.some((other) => !areSame(mark2, other));
+      const own = isMixed ? [`${mark2.words.at(-1)}, and ${others.length} more`, `${others.length + 1} moves`] : mark2.words;
+      if (!lane) {
+        const beside = own.map((text) => ({ text, x: x + MARK + 3, y: y + 5 }));
+        return this.label(RANK.usual, "of-phase", beside, void 0, group);
+      }
+      const plain = group.length > 1 && lane.capitals.length === 1 ? [`${own.at(-1)} (${group.length})`] : own;
       const title = this.run.plans.get(mark2.plan)?.at(Infinity).title ?? mark2.plan;
       const isAside = this.isAside(mark2);
       const named = plain.map((text) => `${text} · ${title}`);
       const texts = isAside ? [...named, `${plain.at(-1)} (other plan)`] : plain;
-      const hasRoomBelow = lane.box.bottom - y >= 17 && !this.frame.namesAbove && rank2 >= RANK.text;
+      if (isAside && lookOf(mark2) === "text") texts.push(...plain.slice(-1));
+      const hasRoomBelow = lane.box.bottom - y >= 17 && (this.frame.namesAbove || rank2 >= RANK.text);
       const hasRoomAbove = y - lane.box.top >= 20;
       const forms = texts.flatMap((text) => [
-        { text, x: x + MARK + 3, y: y - 6 },
+        { text, x: group[group.length - 1].x + MARK + 3, y: y - 6 },
         ...hasRoomAbove ? [{ text, x: x - MARK, y: y - 12 }, { text, x: x + MARK, y: y - 12, anchor: "end" }] : [],
-        ...hasRoomBelow ? [{ text, x: x - MARK, y: y + 23 }] : []
+        ...hasRoomBelow ? [{ text, x: x - MARK, y: y + 23 }, { text, x: x + MARK, y: y + 23, anchor: "end" }] : []
       ]);
       const before = texts.map((text) => ({ text, x: x - MARK - 3, y: y - 6, anchor: "end" }));
-      const previous = this.marks.findLast((other) => other.y === y && other.x < x - 5 * MARK)?.x ?? -Infinity;
-      const staysClear = (form) => !form.anchor || form.x - widthOf(form.text, PLAIN) > previous;
-      const hasNeighbour = mark2.refused && this.marks.some((other) => other.y === y && other.x > x && other.x < x + 5 * MARK);
-      const leftward = hasNeighbour && hasRoomAbove ? texts.map((text) => ({ text, x: x + 4, y: y - 12, anchor: "end" })) : [];
-      const places = [...leftward, ...[...forms, ...before].filter(staysClear)];
       const isPlain = rank2 === RANK.usual && this.frame.lanes.length > FEW_ROWS;
+      const isOnce = isPlain || lane.capitals.length > 1;
       const once = lane.capitals.length > 1 ? `${y} ${own[0]}` : own[0];
-      this.label(isAside ? rank2 - 0.5 : rank2, "plain", places, isPlain || lane.capitals.length > 1 ? once : void 0);
+      this.label(isAside ? rank2 - 0.5 : rank2, "plain", [...forms, ...before], isOnce ? once : void 0, group);
     }
     /**
      * isAside says whether a move is on another plan than the chosen one.
@@ -6225,28 +6296,47 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {Mark} mark
      * @param {number} x
      * @param {number} y
-     * @param {number} more for how many others it stands
+     * @param {Mark[]} others for which it also stands
      */
-    drawMark(mark2, x, y, more) {
-      const kind = lookOf(mark2);
-      const follows = mark2.policy || ["arrival", "violation", "extension"].includes(mark2.kind);
-      const isStruck = mark2.refused || mark2.givenUp || mark2.kind === "dropped";
-      const row2 = `${when(mark2.at, this.run)} · ${mark2.text ?? mark2.told?.text}${more ? ` (and ${more} more)` : ""}`;
-      const title = [row2, ...(mark2.told?.lines ?? []).map((line2) => line2.text)].join("\n");
-      return s(
-        `g.move.${kind}${follows ? ".hollow" : ""}${this.isAside(mark2) ? ".aside" : ""}`,
-        { transform: `translate(${x} ${y})` },
-        s("title", {}, title),
-        shapeOf(kind, isStruck)
-      );
+    drawMark(mark2, x, y, others) {
+      const all = [mark2, ...others].sort((a, b) => a.at - b.at);
+      const kind = others.every((other) => lookOf(other) === lookOf(mark2)) ? lookOf(mark2) : "mixed";
+      const follows = all.every((one) => one.policy || ["arrival", "violation", "extension"].includes(one.kind));
+      const isStruck = all.every((one) => one.refused || one.givenUp || one.kind === "dropped");
+      const isAside = all.every((one) => this.isAside(one));
+      const rows = all.slice(0, MOST_TOLD).map((one) => `${when(one.at, this.run)} · ${one.text ?? one.told?.text}`);
+      if (all.length > MOST_TOLD) rows.push(`and ${all.length - MOST_TOLD} more`);
+      if (!others.length) rows.push(...(mark2.told?.lines ?? []).map((line2) => line2.text));
+      const look = `g.move.${kind}${follows ? ".hollow" : ""}${isAside ? ".aside" : ""}`;
+      const shape = shapeOf(kind, isStruck, all.length);
+      return s(look, { transform: `translate(${x} ${y})` }, s("title", {}, rows.join("\n")), shape);
     }
   };
-  function shapeOf(kind, isStruck) {
-    const r = GLYPHS2[kind] ? MARK : MARK - 3;
+  function groupOf({ box }, width) {
+    return s("rect.group", { ...rectOf({ left: 0, right: width, top: box.top + 1, bottom: box.bottom - 2 }), rx: 6 });
+  }
+  function isNearestTo(owners, { left, right, top, bottom }, marks) {
+    const distance2 = ({ x, y }) => Math.hypot(Math.max(left - x, x - right, 0), Math.max(top - y, y - bottom, 0));
+    const reach = Math.min(...owners.map(distance2)) + NEARER;
+    const [first] = owners;
+    const reachesBack = left < first.x - MARK;
+    const isRival = (one) => {
+      if (one.y < top - reach || one.y > bottom + reach) return false;
+      const beginsBeside = reachesBack && one.y === first.y && one.x < left && left - one.x < 4 * MARK;
+      return beginsBeside || distance2(one) < reach;
+    };
+    return marks.every((one) => !isRival(one) || owners.includes(one));
+  }
+  function shapeOf(kind, isStruck, count2 = 1) {
+    const r = GLYPHS2[kind] || count2 > 1 ? MARK : MARK - 3;
+    const half = count2 > 9 ? 4.5 * String(count2).length + 1 : r;
+    const glyph = GLYPHS2[kind] && s("path", { d: GLYPHS2[kind] });
     return [
-      s("rect", { x: -r, y: -r, width: 2 * r, height: 2 * r, rx: kind === "object" ? 3 : r }),
-      GLYPHS2[kind] && s("path", { d: GLYPHS2[kind] }),
-      isStruck && s("line", { x1: -11, y1: 7, x2: 11, y2: -7 })
+      s("rect", { x: -half, y: -r, width: 2 * half, height: 2 * r, rx: kind === "object" ? 3 : r }),
+      isStruck && count2 > 1 && s("line", STRIKE),
+      // behind the count, which must stay legible
+      count2 > 1 ? s("text.of-phase", { y: 4.5, "text-anchor": "middle" }, String(count2)) : glyph,
+      isStruck && count2 === 1 && s("line", STRIKE)
     ];
   }
   function areAlike(a, b) {
@@ -6296,6 +6386,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       [mark("consent", ".hollow"), "A delayed or automatic move"],
       [mark("consent", "", true), "A move that was refused or abandoned"],
       [mark("consent", ".aside"), "A move on a plan other than the selected one"],
+      [sample(s("g.move.consent", {}, shapeOf("consent", false, 4))), "Several moves of one kind. Click the mark to list them."],
+      [sample(s("g.move.mixed", {}, shapeOf("mixed", false, 3))), "Several moves of different kinds"],
       [line("reaction", "M-18 0h34m-5 -4l5 4l-5 4"), "One move triggered another"],
       [area("veto-flag"), "A veto stands against this value"],
       [line("decision", "M0 -10v20"), "A deadline"],
@@ -6399,7 +6491,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   function targetsOf(run, { marks, spans }) {
     const moves = marks.map(({ mark: mark2, others, box }) => {
       const halves = run.course.marks.filter((other) => mark2.wait && other.wait === mark2.wait);
-      return { box, rows: [mark2, ...halves, ...others].map(rowOfMark), at: mark2.at, told: mark2.told, isMark: true };
+      const inOrder = others.length ? run.course.marks.filter((one) => one === mark2 || others.includes(one)) : [mark2];
+      const rows = [...inOrder, ...halves].map(rowOfMark);
+      return { box, rows, at: mark2.at, told: mark2.told, isMark: true, count: inOrder.length };
     });
     const faults = spans.filter(({ span, lane }) => lane && span.kind !== "leader").map(({ span, box }) => ({ box, rows: rowsOfFault(run, span), at: span.from, seenBy: span.seenBy }));
     return [...moves, ...faults].sort((a, b) => a.at - b.at);
@@ -6412,7 +6506,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   function drawButtons(el, run, targets, select2) {
     targets.forEach((target, i) => {
       const button = el.children[i] ?? el.appendChild(h("button.selects", { type: "button" }));
-      button.setAttribute("aria-label", `${when(target.at, run)}: ${target.rows[0].text}`);
+      const { at: at3, rows, count: count2 = 1 } = target;
+      const first = `${when(at3, run)}: ${rows[0].text}`;
+      button.setAttribute("aria-label", count2 > 1 ? `${count2} moves, beginning with: ${rows[0].text}` : first);
       button.onclick = () => select2(target);
       place(button, target.box);
     });
@@ -6754,6 +6850,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.timeline.show(exact, drawn, plans);
       this.machines?.showLogs(this.timeline.frame?.roomForLogs);
       this.record?.show(exact, this.machines?.logsTime());
+      this.machines?.fitNetwork(this.timeline.frame?.roomForNetwork);
       this.inForce.show(run, isLast ? Infinity : run.moves(exact.t));
       this.did.hidden = this.verdicts.hidden = !isLast;
       this.showReasons(plan, run.pledges.at(run.moves(moment.t)));
