@@ -63,7 +63,7 @@ type Result struct {
 	ID       string `json:"id"`                  // the id of the question or of the check
 	Kind     string `json:"kind"`                // Question or Check
 	Held     bool   `json:"held"`                // the answer is right, or the condition is met
-	Skipped  bool   `json:"skipped,omitempty"`   // not checked, since the check that it comes after failed, or the file has a forbidden change
+	Skipped  bool   `json:"skipped,omitempty"`   // not checked, since the check that it comes after failed, or the file is unreadable or has a forbidden change
 	FreeText bool   `json:"free_text,omitempty"` // a question that the teacher marks; it holds, even without an answer
 	Given    string `json:"given,omitempty"`     // the answer to a question
 	Points   int    `json:"points"`              // the points that the student gets
@@ -88,6 +88,12 @@ type Grade struct {
 	otherFormat string            // the format under which the file was graded, if it has another
 	submission  *submission       // has the runs, for Tries
 	texts       map[string]string // the answers in free text, by the question's id
+	unreadable  error             // why the scenario cannot be read, if only the predictions were graded
+}
+
+// FileFails reports whether the student's file was checked, and does not meet a condition.
+func (g *Grade) FileFails() bool {
+	return slices.ContainsFunc(g.Results, func(r Result) bool { return r.Kind == Check && !r.Held })
 }
 
 // Verdict says whether the exercise is passed, and under which defaults if the file has others.
@@ -122,7 +128,7 @@ type Options struct {
 	First  map[string]string // the student's first answers, by the question's id; nil: none yet
 	Folder string            // where the files are, for messages and programs
 
-	skipsMistyped bool // a mistyped answer gets no points, instead of being an error
+	skipsMistyped bool // a mistyped answer or scenario gets no points, instead of being an error
 }
 
 // DefaultSeeds is the number of seeds if Options.Seeds is 0.
@@ -153,10 +159,11 @@ func gradeAsWritten(ctx context.Context, l *lessons.Lesson, files map[string][]b
 		return nil, fmt.Errorf("cannot read the exercise's original file. This is a bug in Parley, not a mistake in your file. "+
 			"Please report it (see “Report a bug” in Parley's CONTRIBUTING.md): %w", err)
 	}
-	if s.mine, err = scenarios.Parse(filepath.Join(o.Folder, l.Edit), files[l.Edit]); err != nil {
-		return nil, &InputError{err}
-	}
 	g := &Grade{Lesson: l, Of: l.Points(), submission: s, texts: map[string]string{}}
+	s.mine, g.unreadable = scenarios.Parse(filepath.Join(o.Folder, l.Edit), files[l.Edit])
+	if g.unreadable != nil && !o.skipsMistyped {
+		return nil, &InputError{mistypedError{g.unreadable}}
+	}
 	for _, q := range l.Questions {
 		if answer, isReadable := answers[q.ID]; q.IsText() {
 			g.texts[q.ID] = answer
@@ -167,8 +174,10 @@ func gradeAsWritten(ctx context.Context, l *lessons.Lesson, files map[string][]b
 	if len(g.Unanswered) > 0 {
 		return g, nil
 	}
-	checks, err := s.gradeChecks()
-	if err != nil {
+	var checks []Result
+	if g.unreadable != nil {
+		checks = skippedChecks(l)
+	} else if checks, err = s.gradeChecks(); err != nil {
 		return nil, err
 	}
 	g.Results = append(GradePredictions(l, answers, o.First), checks...)
@@ -178,6 +187,13 @@ func gradeAsWritten(ctx context.Context, l *lessons.Lesson, files map[string][]b
 		g.Passed = g.Passed && r.Held
 	}
 	return g, nil
+}
+
+func skippedChecks(l *lessons.Lesson) (all []Result) {
+	for _, c := range l.Checks {
+		all = append(all, Result{ID: c.ID, Kind: Check, Text: c.Text, Of: c.Points, Skipped: true})
+	}
+	return all
 }
 
 // gradeChecks carries out the checks. Each is scored by itself, unless it comes after another. A
@@ -190,6 +206,9 @@ func (s *submission) gradeChecks() (all []Result, err error) {
 			m := forbidden
 			if how := s.checkFor(&c); m == nil {
 				m, r.Runs = s.firstMistake(how, how.seeds)
+				if m != nil && how.remark != nil {
+					m.text = strings.TrimSpace(how.remark(s) + " " + m.text)
+				}
 			}
 			if errors.As(s.err, new(*InputError)) && slices.ContainsFunc(all, func(r Result) bool { return !r.Held }) {
 				// The file is wrong anyway, and the student needs the feedback on that.

@@ -129,3 +129,15 @@ func TestRunsAdviseNothingForbidden(t *testing.T) {
 		}
 	}
 }
+
+func TestFeedbackNamesALeftoverPolicy(t *testing.T) {
+	const remark = "still has Dogwood's policy"
+	l, files := homework(t, "15", "  dogwood:", "  dogwood: {policy: {replies_in: 3d, joins: {force: 3}}}")
+	if wrong := firstWrong(grade(t, l, files, 1)); wrong == nil || !strings.Contains(wrong.Feedback, remark) {
+		t.Errorf("with the policy: got %+v, want %q", wrong, remark)
+	}
+	l, files = homework(t, "15", "by_at_least: 4", "by_at_least: 3")
+	if wrong := firstWrong(grade(t, l, files, 1)); wrong == nil || strings.Contains(wrong.Feedback, remark) {
+		t.Errorf("without the policy: got %+v, want other feedback", wrong)
+	}
+}

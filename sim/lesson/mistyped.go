@@ -10,14 +10,20 @@ import (
 	"github.com/parley-sim/parley/scenarios/lessons"
 )
 
-// A student can no longer correct work that was handed in, so a mistyped answer costs only its own points.
+// A student can no longer correct work that was handed in, so a mistyped answer costs only its own points,
+// and a scenario that cannot be read costs only those of the checks.
 
-// mistypedError is a mistake in answers.yaml.
+// mistypedError is a mistake in answers.yaml, or one that makes the scenario unreadable.
 type mistypedError struct{ error }
 
 func (e mistypedError) Unwrap() error { return e.error }
 
-// gradeHandedIn is like [GradeFiles]. If an answer is mistyped, it returns both the error and a grade for the rest.
+// answersError marks a mistypedError that is about answers.yaml.
+type answersError struct{ error }
+
+func (e answersError) Unwrap() error { return e.error }
+
+// gradeHandedIn is like [GradeFiles]. If something is mistyped, it returns both the error and a grade for the rest.
 func gradeHandedIn(ctx context.Context, l *lessons.Lesson, files map[string][]byte, player Player, o Options) (*Grade, error) {
 	g, mistake := GradeFiles(ctx, l, files, player, o)
 	if !errors.As(mistake, new(mistypedError)) {
@@ -29,6 +35,9 @@ func gradeHandedIn(ctx context.Context, l *lessons.Lesson, files map[string][]by
 		return nil, errors.Join(mistake, err)
 	}
 	g.Passed = false
+	if g.unreadable != nil && errors.As(mistake, new(answersError)) {
+		return g, errors.Join(mistake, g.unreadable)
+	}
 	return g, mistake
 }
 
@@ -38,10 +47,10 @@ func answersIn(l *lessons.Lesson, name string, src []byte, skipsMistyped bool) (
 	if !skipsMistyped {
 		written, err := readAnswers(l, name, src)
 		if err != nil {
-			return nil, &InputError{mistypedError{err}}
+			return nil, &InputError{mistypedError{answersError{err}}}
 		}
 		if _, err := NormalizeAnswers(l, written); err != nil {
-			return nil, inputf("%s: %w", name, mistypedError{err})
+			return nil, inputf("%s: %w", name, mistypedError{answersError{err}})
 		}
 	}
 	return readableAnswers(l, src), nil

@@ -41,7 +41,7 @@ func Text(g *Grade, o text.Options) string {
 			"To restore the original files, run these commands. Your current files will be kept in another directory.")
 		return p.String() + g.commandsToBeginAgain()
 	}
-	if !slices.ContainsFunc(g.Results, func(r Result) bool { return r.Kind == Check && !r.Held }) {
+	if !g.FileFails() {
 		p.Para(text.Plain, "", "", "Your file is correct. Fix the predictions marked ✗ in answers.yaml, then check again.")
 	}
 	return p.String()

@@ -1,7 +1,6 @@
 package lesson
 
 import (
-	"cmp"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -15,7 +14,7 @@ var handedIn = []string{".json", ".yaml", ".yml", ".html", ".zip"}
 
 // FindWork returns the paths of what students have handed in: folders of exercises, and files (see
 // handedIn). If a path is any other folder, FindWork replaces it by the paths of the work in this
-// folder, up to two levels down. A path without any work stays in the list.
+// folder: exercises at any depth, and files up to two levels down. A path without any work stays in the list.
 //
 // Deprecated: Use [Marking.GradeAll], which also finds the work in zips and downloads.
 func FindWork(paths []string) (all []string) {
@@ -29,58 +28,61 @@ func FindWork(paths []string) (all []string) {
 	return all
 }
 
-// workBelow returns the paths of exercises' folders, and of files that students hand in. It
-// searches a path and the folders below it, down to the given number of levels. It also returns the
-// paths for which "whole" is true, and does not look into them.
+// workBelow returns the paths of exercises' folders at any depth, and of files that students hand in,
+// down to the given number of levels. It also returns the paths for which "whole" is true, and does not
+// look into them.
 func workBelow(path string, levels int, whole func(string) bool) (found []string) {
 	if whole(path) {
 		return []string{path}
 	}
 	list, err := os.ReadDir(path)
-	if _, missing := os.Stat(filepath.Join(path, StateFile)); missing == nil {
-		return append([]string{path}, puzzleFilesIn(path, list)...)
+	if hasProgress(path) {
+		return slices.Concat([]string{path}, puzzleFilesIn(path, list), exercisesIn(path))
 	}
 	if err != nil && slices.Contains(handedIn, strings.ToLower(filepath.Ext(path))) {
 		return []string{path}
 	}
+	if levels == 0 {
+		return exercisesIn(path)
+	}
+	if IsOwn(path) {
+		return nil
+	}
 	for _, e := range list {
-		if levels > 0 && !isLitter(e.Name()) && !IsOwn(path) {
-			found = append(found, workBelow(filepath.Join(path, e.Name()), levels-1, whole)...)
+		switch below := filepath.Join(path, e.Name()); {
+		case !isLitter(e.Name()):
+			found = append(found, workBelow(below, levels-1, whole)...)
+		case levels == 1 && e.IsDir(): // a hidden folder is no student's, but a student can work in one
+			found = append(found, exercisesAt(below, e)...)
 		}
 	}
 	return found
 }
 
-// namedForExercise matches the name of a folder such as lesson-1, exercise 3 or 07.
-var namedForExercise = regexp.MustCompile(`(?i)^(lesson|exercise)([^\pL]|$)|^\d\d?$`)
+func hasProgress(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, StateFile))
+	return err == nil
+}
 
-// NameStudents corrects [Summary.Student] where the folder of an exercise has the student's name
-// itself: class/ana, and not class/ana/lesson-1. paths are those that [FindWork] was given.
-func NameStudents(all []Summary, paths []string) {
-	abs := func(path string) string {
-		path, _ = filepath.Abs(path) // fails only if the present folder was deleted
-		return path
+// exercisesIn returns the folders of exercises at any depth inside a folder.
+func exercisesIn(dir string) (found []string) {
+	list, _ := os.ReadDir(dir) // a file has none
+	for _, e := range list {
+		found = append(found, exercisesAt(filepath.Join(dir, e.Name()), e)...)
 	}
-	var folders []*Summary
-	for i := range all {
-		if info, err := os.Stat(all[i].Folder); (all[i].place != "" || err == nil && info.IsDir()) && all[i].Student != "" {
-			folders = append(folders, &all[i])
-		}
+	return found
+}
+
+// exercisesAt is like exercisesIn, and includes the path itself. It does not search below a link,
+// which can lead in a circle.
+func exercisesAt(path string, e os.DirEntry) (found []string) {
+	if hasProgress(path) {
+		found = append(found, path)
 	}
-	for _, g := range folders {
-		dir := abs(cmp.Or(g.place, g.Folder))
-		parent, name := filepath.Split(dir)
-		sibling, namesake := false, false // another folder beside it has the same exercise; one elsewhere has its name
-		for _, other := range folders {
-			otherParent, otherName := filepath.Split(abs(cmp.Or(other.place, other.Folder)))
-			sibling = sibling || otherParent == parent && otherName != name && other.ID == g.ID
-			namesake = namesake || otherParent != parent && otherName == name
-		}
-		atTop := slices.ContainsFunc(paths, func(path string) bool { return abs(path) == dir || abs(path) == filepath.Dir(dir) })
-		if !namedForExercise.MatchString(name) && name != g.ID && (sibling || atTop && !namesake) {
-			g.Student = name
-		}
+	if e.IsDir() {
+		found = append(found, exercisesIn(path)...)
 	}
+	return found
 }
 
 // zipInPath matches the extension of a zip in a path with slashes.
@@ -92,16 +94,33 @@ func withoutZips(path string) string {
 }
 
 // ownersZip returns the path that stands for a folder when its student is named: that of the outermost
-// zip around it in which its exercise occurs only once, or else its own. So the folders within ana.zip
+// zip around it in which no exercise occurs twice, or else its own. So the folders within ana.zip
 // do not matter. Zips that end before the index "from" in the path do not count.
 func ownersZip(p *piece, all []piece, from int) string {
 	for _, at := range zipInPath.FindAllStringIndex(p.path, -1) {
-		zip := p.path[:at[0]+len(".zip")]
-		if at[0] >= from && !slices.ContainsFunc(all, func(x piece) bool {
-			return x.path != p.path && strings.HasPrefix(x.path, zip) && x.folder != nil && x.folder.Lesson.ID == p.folder.Lesson.ID
-		}) {
+		if zip := p.path[:at[0]+len(".zip")]; at[0] >= from && !repeatsAnExercise(zip, all) {
 			return zip
 		}
 	}
 	return p.path
+}
+
+// repeatsAnExercise reports whether a zip has an exercise twice, not counting the copies that --again has kept.
+func repeatsAnExercise(zip string, all []piece) bool {
+	isExercise := map[string]bool{}
+	for _, p := range all {
+		isExercise[filepath.FromSlash(p.path)] = true
+	}
+	places := map[string]string{}
+	for _, p := range all {
+		if p.folder == nil || !strings.HasPrefix(p.path, zip) || isPuzzle(p.folder.Lesson.Number) {
+			continue
+		}
+		place := beforeRenaming(filepath.FromSlash(p.path), isExercise)
+		if other, known := places[p.folder.Lesson.ID]; known && other != place {
+			return true
+		}
+		places[p.folder.Lesson.ID] = place
+	}
+	return false
 }

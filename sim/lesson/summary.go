@@ -38,7 +38,7 @@ type Summary struct {
 	Unanswered []string `json:"unanswered"` // the ids of the questions without an answer
 	Results    []Result `json:"results"`
 	Page       string   `json:"page,omitempty"`  // the file that shows where a run went wrong
-	Error      string   `json:"error,omitempty"` // why the exercise could not be graded; then Results is empty, unless an answer is mistyped
+	Error      string   `json:"error,omitempty"` // why the exercise could not be graded; then Results is empty, unless it was partly graded
 
 	Reason    string            `json:"reason,omitempty"`     // why the work has not passed, with the feedback; "" if it has
 	Texts     map[string]string `json:"texts,omitempty"`      // the answers in free text, by the question's id
@@ -85,14 +85,16 @@ func Summarize(f *Folder, g *Grade, err error) Summary {
 	if err != nil {
 		out.Error, out.technical = strings.TrimRight(err.Error(), "\n"), !errors.As(err, new(*InputError))
 	}
-	if out.isGradedInPart() {
+	if out.isGradedInPart() && g.unreadable != nil {
+		out.note("partly graded: the scenario cannot be read, so only the valid answers were scored")
+	} else if out.isGradedInPart() {
 		out.note("partly graded: only the scenario and the valid answers were scored")
 	}
 	out.Reason = out.whyNot(true)
 	return out
 }
 
-// isGradedInPart reports whether the work was graded although an answer is mistyped.
+// isGradedInPart reports whether the work was graded although an answer or the scenario is mistyped.
 func (g *Summary) isGradedInPart() bool { return g.Error != "" && len(g.Results) > 0 }
 
 // whyNot says why the work has not passed, with or without the feedback that the student has read.
@@ -212,6 +214,8 @@ func JUnit(w io.Writer, grades []Summary) error {
 		for _, r := range g.Results {
 			c := junit.Testcase{Name: r.ID, Classname: class + "." + r.Kind, Time: "0.000"}
 			switch {
+			case r.Skipped && g.Error != "":
+				c.Skipped = &junit.Result{Message: "not checked, because of an error or a failed check"}
 			case r.Skipped:
 				c.Skipped = &junit.Result{Message: "not checked, because an earlier check failed"}
 			case !r.Held && g.Passed:

@@ -25,6 +25,7 @@ func checksOf(number int) map[string]check {
 		12: {"answers": {judge: programAnswers, slow: true}, "adopted": {judge: programSucceeds("not-adopted")}, "others": {judge: programSucceeds("not-adopted-others"), few: true}},
 		13: {"rest": {judge: machinesIdle("loops"), slow: true}, "longer": {judge: machinesIdle("longer-loops"), slow: true}},
 		14: {"recorded": {judge: moveRecorded}, "few": {judge: notAllGetEntries}},
+		15: {"alone": {remark: leftoverPolicy}, "joins": {remark: leftoverPolicy}},
 		16: {"adopted": {judge: truceWithNewMachines}, "fails": {judge: oneMoreFailure, variants: withOneMoreFailure}},
 		18: {"london": {judge: allStartTogether}},
 	}[number]
@@ -198,6 +199,18 @@ func notAllGetEntries(s *submission, r *run) *mistake {
 		return nil
 	}
 	return s.mistake("too-many", nil)
+}
+
+// Exercise 15: a stale read.
+
+// leftoverPolicy points to Dogwood's policy if the student has not deleted it.
+func leftoverPolicy(s *submission) string {
+	for _, p := range s.mine.Parties {
+		if p.Capital == "dogwood" && p.Policy != nil && len(p.Policy.Joins) > 0 {
+			return "Your file still has Dogwood's policy, which can send a pledge without a condition. Delete the policy."
+		}
+	}
+	return ""
 }
 
 // Exercise 16: new machines. The disk of a new machine is empty. So the leader takes away the vote

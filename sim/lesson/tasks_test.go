@@ -1,7 +1,10 @@
 package lesson_test
 
 import (
+	"fmt"
+	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -46,7 +49,7 @@ func TestTasksDoNotStateTheirPredictions(t *testing.T) {
 		8:  {"have 45 %", "have 85 %"}, // votes whose outcomes are in the file
 		10: {"pledge still counts"},
 		12: {"speed does not matter", "the record that its node has"},
-		13: {"the same snapshot"},
+		13: {"the same snapshot", "paris rejects", "repair paris's log"},
 		14: {"moscow leads on day 5"},
 		19: {"survives or vanishes"},
 	}
@@ -65,5 +68,36 @@ func TestTasksDoNotStateTheirPredictions(t *testing.T) {
 				t.Errorf("%s gives an answer away: %q", l.ID, phrase)
 			}
 		}
+	}
+}
+
+// Section 8 of the Raft paper has two conditions for a read that is not stale.
+func TestFreshReadNeedsBothConditions(t *testing.T) {
+	q := allLessons(t)[14].Question("fresh")
+	right := slices.IndexFunc(q.Options, func(o lessons.Option) bool { return o.Is == q.Answer })
+	for _, text := range []string{q.Options[right].Says, q.Why} {
+		if !strings.Contains(text, "own term") || !strings.Contains(text, "majority") {
+			t.Errorf("got %q, want an entry of the leader's own term, and a majority", text)
+		}
+	}
+}
+
+func TestWeekHasPuzzlesWhereTheTasksDo(t *testing.T) {
+	guide := string(must(os.ReadFile("../../docs/teachers/marking.md")))
+	afterwards := regexp.MustCompile(`When you have finished, puzzle (\d+)`)
+	compared := 0
+	for _, l := range allLessons(t) {
+		puzzle := afterwards.FindStringSubmatch(l.Brief)
+		if puzzle == nil {
+			continue
+		}
+		compared++
+		at := strings.Index(guide, fmt.Sprintf("| %d | %s |", l.Number, l.Title))
+		if at < 0 || !strings.Contains(guide[at:], "| P"+puzzle[1]+" |") {
+			t.Errorf("the week does not have puzzle %s after exercise %d", puzzle[1], l.Number)
+		}
+	}
+	if compared == 0 {
+		t.Error("no task names a puzzle")
 	}
 }

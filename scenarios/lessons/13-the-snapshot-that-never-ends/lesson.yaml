@@ -27,14 +27,14 @@ questions:
       kept: An entry never changes its index. A follower deletes an entry that conflicts with the leader's, and all that follow it.
       voted: Nodes vote for a leader, never on entries. Where two logs conflict, the leader's log wins.
   - id: sends
-    ask: On day 5 Paris rejects Warsaw's first AppendEntries. What does Warsaw send to repair Paris's log?
+    ask: Suppose that a follower's log ends at index 11. What does Warsaw send first to bring that follower up to date?
     options:
       - {is: entries, says: its entries from index 12 on}
       - {is: snapshot, says: its state as of index 13}
-      - {is: nothing, says: "nothing, because an operator must reset Paris first"}
+      - {is: nothing, says: "nothing, because an operator must reset the follower"}
     answer: snapshot
     points: 2
-    why: The logs differ from index 12 on, and Warsaw has compacted that entry. It can only send its snapshot.
+    why: The follower needs entry 12, which Warsaw has compacted. So Warsaw can only send its snapshot. Paris needs that entry too.
     feedback:
       entries: Warsaw has compacted entry 12, so it can no longer send it.
       nothing: Raft needs no operator here. A leader that has deleted the entries that a follower needs sends InstallSnapshot.

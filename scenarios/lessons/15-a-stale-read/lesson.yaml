@@ -42,10 +42,13 @@ questions:
     options:
       - {is: own, says: "its own node's, once that has applied its whole log"}
       - {is: any, says: "any follower's, if it has just heard from the leader"}
-      - {is: leader, says: "the leader's, once it has heard from a majority"}
+      - {is: leader, says: "the leader's, once it has committed an entry of its own term, and a majority has confirmed it since the request"}
     answer: leader
     points: 4
-    why: A leader that a majority has just confirmed has every recorded move. But its response can be stale by the time Dogwood uses it.
+    why: >-
+      Section 8 of the paper requires both. A new leader has every committed entry, but does not know which ones are committed
+      until it commits an entry of its own term, such as a no-op. And after the request arrives, it must exchange heartbeats with
+      a majority, because another leader may have replaced it. Even then, its response can be stale by the time Dogwood uses it.
     feedback:
       own: Its own copy can be stale, and Dogwood has no way to tell.
       any: The leader can commit a move without this follower, so its copy can be stale too.

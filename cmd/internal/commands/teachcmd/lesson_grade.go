@@ -46,7 +46,7 @@ func (l *lessonCall) check(args []string) error {
 	if out.Page != "" {
 		text += "To see where the run went wrong, open " + out.Page + "\n"
 	}
-	if !g.Passed && len(g.Unanswered) == 0 {
+	if g.FileFails() { // the hints are about the file
 		text += "For a hint: " + withArgs("parley lesson hint", args) + "\n"
 	}
 	if g.Passed {
@@ -62,8 +62,8 @@ func nextAfter(f *lesson.Folder) string {
 		return ""
 	}
 	args := []string{fmt.Sprint(next.Number)}
-	if beside := filepath.Join(f.Dir, "..", next.Folder()); beside != next.Folder() {
-		args = append(args, beside)
+	if dir := f.DirFor(next); dir != next.Folder() {
+		args = append(args, dir)
 	}
 	return fmt.Sprintf("Next is exercise %d: %s\n  %s\n", next.Number, next.Title, withArgs("parley lesson start", args))
 }

@@ -33,6 +33,8 @@ How "report" handles unusual submissions:
   - A mistyped answer loses only that question's points. The score gets a
     question mark ("16 ?"), the error is listed under "Not graded", and the
     exit status is 2. "check" rejects such an answer without a penalty.
+  - A scenario with a syntax error is reported in the same way. It loses the
+    points of the checks, and keeps those of the predictions.
   - If the submitted files fail but an earlier check passed, the files saved
     by that check are run too. The better result counts, with a remark.
   - A zip file counts as the directory inside it. Password-protected zip
