@@ -9,7 +9,7 @@ import { FEW_ROWS } from "./folding.js";
 import { NAME_ABOVE, SIZE } from "./frame.js";
 import {
   GRIP, MARK, TRACK, TROUBLES, areSame, bandsOf, deadlinesOf, decisionsOf, endsOf, extentOf, faultsOf, marksOf,
-  placesIn, rectOf, spread, tracksOf,
+  placeDecisions, placesIn, rectOf, spread, tracksOf,
 } from "./layout.js";
 import { reactionsOf } from "./reactions.js";
 import { rulerOf } from "./ruler.js";
@@ -77,8 +77,7 @@ export class Drawing {
     this.grips = [];
     /** @type {Box[]} faults and bands, which carry only their own words */
     this.solids = [];
-    this.decisions = decisionsOf(run, frame.plan).filter(({ at }) => frame.reaches(at))
-      .map((one) => ({ ...one, x: frame.xOf(one.at) }));
+    this.decisions = placeDecisions(decisionsOf(run, frame.plan).filter(({ at }) => frame.reaches(at)), frame);
 
     const phases = run.course.spans.filter((span) => span.plan && span.plan === frame.plan && frame.reaches(span.from));
     const decisions = phases.filter((span, i) => span.kind !== "open" && phases[i - 1]?.kind === "open");
@@ -273,6 +272,8 @@ export class Drawing {
     const right = Math.min(box.right, ...bands.filter((band) => band.right > box.left).map((band) => band.left));
     const above = [{ text, x: box.left, y: lane.y - 12 }, { text, x: box.right, y: lane.y - 12, anchor: "end" }];
     if (this.frame.isNarrow) above.push(...above.map((form) => ({ ...form, y: lane.y + 23 })));
+    const hasSecondLine = this.frame.isNarrow && lane.y + 42 <= lane.box.bottom;
+    if (hasSecondLine) above.push(...above.slice(0, 2).map((form) => ({ ...form, y: lane.y + 39 })));
     const inside = placesIn({ ...box, right }, y, span.words, SIZE);
     this.label(RANK.fault, "raft.fault", [...inside, ...(track ? [...beside, ...above] : [...above, ...beside])]);
   }

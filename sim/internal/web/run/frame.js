@@ -103,7 +103,8 @@ export class Frame {
       const hasWait = run.course.marks.some(({ kind, lane }) => kind === "waiting" && lane === capital);
       const ofWait = hasWait && row >= HIGH_ROW ? LINE + 2 : 0; // for its label, since the fault's name can stand above it
       const below = Math.max(row - above, this.roomBelow(run, capital), ofWait);
-      bottom = y + Math.max(below, this.namesAbove ? BELOW_LINE : ofName, this.isNarrow ? ofFault + 2 : 0);
+      const ofBoth = this.isNarrow && ofFault && hasWait ? BELOW_LINE + LINE + 1 : 0; // a line each for their labels
+      bottom = y + Math.max(below, ofBoth, this.namesAbove ? BELOW_LINE : ofName, this.isNarrow ? ofFault + 2 : 0);
       return { name: run.capitals[capital].name, capital, capitals, lines, y, box: { left: this.left, right: this.right, top: start, bottom } };
     });
     this.height = bottom + 4;

@@ -5,7 +5,7 @@ import { widthOf } from "../labels.js";
 /** @import {Deadline, Mark, Run, Span} from "./types.js" */
 /** @import {Box} from "../labels.js" */
 /** @typedef {{left: number, right: number, xOf: (at: number) => number}} Axis */
-/** @typedef {{at: number, index?: number}} Decision index is that of the entry that brought it about */
+/** @typedef {{at: number, index?: number, isOpen?: boolean}} Decision index is that of the entry that brought it about */
 /** @typedef {{mark: Mark, rank: number, before: number}} Ranked its mark stays left of the grip at before */
 /**
  * @typedef {Ranked & {others: Mark[], x: number, least: number, from: number, to: number}} Spot
@@ -117,7 +117,26 @@ export function tracksOf(faults, axis) {
  */
 export function decisionsOf(run, plan) {
   const changes = run.course.spans.filter((span, i, all) => span.plan && span.plan === all[i - 1]?.plan);
-  return [...changes.map(({ from, index }) => ({ at: from, index })), ...deadlinesOf(run, plan)];
+  const ofBars = changes.map(({ from, index, kind }) => ({ at: from, index, isOpen: kind === "open" }));
+  return [...ofBars, ...deadlinesOf(run, plan)];
+}
+
+/**
+ * placeDecisions gives each its place. It leaves out a new version or stage that is too near the change before it
+ * for a mark to stand between them. An outcome is never left out.
+ * @param {Decision[]} decisions
+ * @param {Axis} axis
+ */
+export function placeDecisions(decisions, axis) {
+  /** @type {(Decision & {x: number})[]} */
+  const placed = [];
+  for (const one of decisions.toSorted((a, b) => a.at - b.at)) {
+    const x = axis.xOf(one.at);
+    const gap = x - (placed.at(-1)?.x ?? -Infinity);
+    const isCrowded = gap > 0 && gap < PITCH;
+    if (!isCrowded || !one.isOpen) placed.push({ ...one, x });
+  }
+  return placed;
 }
 
 /**

@@ -2311,7 +2311,18 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   }
   function decisionsOf(run, plan) {
     const changes = run.course.spans.filter((span, i, all) => span.plan && span.plan === all[i - 1]?.plan);
-    return [...changes.map(({ from, index }) => ({ at: from, index })), ...deadlinesOf(run, plan)];
+    const ofBars = changes.map(({ from, index, kind }) => ({ at: from, index, isOpen: kind === "open" }));
+    return [...ofBars, ...deadlinesOf(run, plan)];
+  }
+  function placeDecisions(decisions, axis) {
+    const placed = [];
+    for (const one of decisions.toSorted((a, b) => a.at - b.at)) {
+      const x = axis.xOf(one.at);
+      const gap = x - (placed.at(-1)?.x ?? -Infinity);
+      const isCrowded = gap > 0 && gap < PITCH;
+      if (!isCrowded || !one.isOpen) placed.push({ ...one, x });
+    }
+    return placed;
   }
   function sideOf({ at: at3, kind, told, refused }, decision) {
     if (at3 !== decision.at) return at3 - decision.at;
@@ -5540,7 +5551,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         const hasWait = run.course.marks.some(({ kind, lane }) => kind === "waiting" && lane === capital);
         const ofWait = hasWait && row2 >= HIGH_ROW ? LINE + 2 : 0;
         const below = Math.max(row2 - above, this.roomBelow(run, capital), ofWait);
-        bottom = y + Math.max(below, this.namesAbove ? BELOW_LINE : ofName, this.isNarrow ? ofFault + 2 : 0);
+        const ofBoth = this.isNarrow && ofFault && hasWait ? BELOW_LINE + LINE + 1 : 0;
+        bottom = y + Math.max(below, ofBoth, this.namesAbove ? BELOW_LINE : ofName, this.isNarrow ? ofFault + 2 : 0);
         return { name: run.capitals[capital].name, capital, capitals, lines, y, box: { left: this.left, right: this.right, top: start, bottom } };
       });
       this.height = bottom + 4;
@@ -5988,7 +6000,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.labels = [];
       this.grips = [];
       this.solids = [];
-      this.decisions = decisionsOf(run, frame.plan).filter(({ at: at3 }) => frame.reaches(at3)).map((one) => ({ ...one, x: frame.xOf(one.at) }));
+      this.decisions = placeDecisions(decisionsOf(run, frame.plan).filter(({ at: at3 }) => frame.reaches(at3)), frame);
       const phases = run.course.spans.filter((span) => span.plan && span.plan === frame.plan && frame.reaches(span.from));
       const decisions = phases.filter((span, i) => span.kind !== "open" && phases[i - 1]?.kind === "open");
       this.hasUnobserved = run.live && !run.political && run.observedFrom >= 1e3;
@@ -6181,6 +6193,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const right = Math.min(box.right, ...bands.filter((band) => band.right > box.left).map((band) => band.left));
       const above = [{ text, x: box.left, y: lane.y - 12 }, { text, x: box.right, y: lane.y - 12, anchor: "end" }];
       if (this.frame.isNarrow) above.push(...above.map((form) => ({ ...form, y: lane.y + 23 })));
+      const hasSecondLine = this.frame.isNarrow && lane.y + 42 <= lane.box.bottom;
+      if (hasSecondLine) above.push(...above.slice(0, 2).map((form) => ({ ...form, y: lane.y + 39 })));
       const inside = placesIn({ ...box, right }, y, span.words, SIZE2);
       this.label(RANK.fault, "raft.fault", [...inside, ...track ? [...beside, ...above] : [...above, ...beside]]);
     }
