@@ -6193,8 +6193,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const right = Math.min(box.right, ...bands.filter((band) => band.right > box.left).map((band) => band.left));
       const above = [{ text, x: box.left, y: lane.y - 12 }, { text, x: box.right, y: lane.y - 12, anchor: "end" }];
       if (this.frame.isNarrow) above.push(...above.map((form) => ({ ...form, y: lane.y + 23 })));
-      const hasSecondLine = this.frame.isNarrow && lane.y + 42 <= lane.box.bottom;
-      if (hasSecondLine) above.push(...above.slice(0, 2).map((form) => ({ ...form, y: lane.y + 39 })));
+      const hasSecondLine = this.frame.isNarrow && lane.y + 44 <= lane.box.bottom;
+      if (hasSecondLine) above.push(...above.slice(0, 2).map((form) => ({ ...form, y: lane.y + 40 })));
       const inside = placesIn({ ...box, right }, y, span.words, SIZE2);
       this.label(RANK.fault, "raft.fault", [...inside, ...track ? [...beside, ...above] : [...above, ...beside]]);
     }
