@@ -3,8 +3,10 @@ package live
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"io"
 	"net/http"
+	"strings"
 	"sync"
 
 	"github.com/parley-sim/parley/sim/internal/stage"
@@ -36,6 +38,19 @@ func StageWithProgress(ctx context.Context, page func(io.Writer) error, file str
 		mux.Handle("POST /progress", answering(maxProgress, (&progressFile{path: file, house: house}).merge))
 		return mux, nil
 	})
+}
+
+// CheckScene returns an error unless the stage's page opens with "#stage=" and this word after its address.
+func CheckScene(scene string) error {
+	const puzzleList = "puzzles"
+	if scene == puzzleList || stage.HasScene(scene) {
+		return nil
+	}
+	var menu []string
+	for _, s := range stage.Scenes() {
+		menu = append(menu, s.ID)
+	}
+	return fmt.Errorf("unknown scene %.40q (available: %s, %s)", scene, strings.Join(menu, ", "), puzzleList)
 }
 
 // answering serves a function whose questions have at most limit bytes.

@@ -186,6 +186,22 @@ var claims = []struct {
 	{`The link between @ is cut. The nodes are not notified.`, func(m *moment) bool { return m.isCutFrom(m.who[1]) }},
 	{`The link between @ works again.`, func(m *moment) bool { return !m.isCutFrom(m.who[1]) }},
 	{`All( of @'s)? links work again.`, func(m *moment) bool { return !slices.ContainsFunc(others(), m.isCutFrom) }},
+
+	{`Each election timeout is now (drawn from # to|exactly) # ms. All timers restart. ` +
+		`The clock is Parley's, and the votes are hashicorp/raft's.`, func(m *moment) bool {
+		k, least, most := m.frame.Clock, m.n[0], m.n[len(m.n)-1]
+		return reflect.DeepEqual(m.before, m.now) && k.Longest == most && m.each(others(), func(c int) bool {
+			hasTimer := m.now[c].role == "follower" || m.now[c].role == "candidate"
+			return !hasTimer || k.Now+least <= k.Ends[c] && k.Ends[c] <= k.Now+most
+		})
+	}},
+	{`Time stands still. You control the timers again.`, func(m *moment) bool { return m.frame.Clock == nil }},
+	{`@ sends AppendEntries to @: a leader does so every # ms, to restart its followers' election timers.`, func(m *moment) bool {
+		return m.is().role == "leader" && m.n[0] == heartbeatPause && m.each(m.who[1:], m.hasJustSentTo)
+	}},
+	{`@ skips a heartbeat: its last messages are still waiting for responses.`, func(m *moment) bool {
+		return m.is().role == "leader" && len(m.frame.Flying) > 0 && len(m.frame.Messages) == 0
+	}},
 }
 
 var (
@@ -263,6 +279,12 @@ func (m *moment) isCutFrom(c int) bool {
 
 func (m *moment) holds(from, to int) bool {
 	return slices.ContainsFunc(m.frame.Flying, func(f Flight) bool { return f.Held && f.From == from && f.To == to })
+}
+
+func (m *moment) hasJustSentTo(c int) bool {
+	return slices.ContainsFunc(m.frame.Flying, func(f Flight) bool {
+		return f.From == m.subject && f.To == c && f.Due == m.frame.Clock.Now+travelTime
+	})
 }
 
 // mayHaveVotes allows for voters that have gone on to a later term.

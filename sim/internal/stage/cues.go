@@ -14,7 +14,11 @@ type cue struct {
 
 	isTimeout bool // the step before it announces this
 	timer     int  // whose
+	isWait    bool // it leaves the steps to the clock
 }
+
+// isCued reports whether a scene chooses the next step.
+func (s *Stage) isCued() bool { return len(s.cues) > 0 && !s.cues[0].isWait }
 
 // once is a cue that takes one click.
 func once(do func(s *Stage)) cue {
@@ -30,6 +34,13 @@ func until(holds func(s *Stage) bool) cue {
 		s.next()
 		return holds(s)
 	}}
+}
+
+// wait lets time run until something is true and no message is on its way.
+func wait(holds func(s *Stage) bool) cue {
+	c := until(func(s *Stage) bool { return holds(s) && s.upcoming() == nil })
+	c.isWait = true
+	return c
 }
 
 var settle = until((*Stage).isIdle)

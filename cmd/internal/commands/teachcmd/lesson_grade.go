@@ -43,6 +43,9 @@ func (l *lessonCall) check(args []string) error {
 	if out.Page, err = l.writeMoment(f, g); err != nil {
 		return err
 	}
+	if scene := lesson.Scene(f.Lesson, f.State.FirstAnswers); scene != "" {
+		text += "To step through the logs of the task: parley stage " + scene + "\n"
+	}
 	if out.Page != "" {
 		text += "To see where the run went wrong, open " + out.Page + "\n"
 	}

@@ -18,6 +18,8 @@ play a prepared scene.
 
 Examples:
   parley stage
+  parley stage timeouts    open a scene: why election timeouts are random
+  parley stage puzzles     open the list of puzzles
   parley stage --no-open   print the URL without opening a browser
 
 Click Puzzles for eleven student puzzles. Progress is saved to
@@ -33,15 +35,27 @@ func StageCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
 		Name:        "stage",
 		Usage:       "open the interactive Raft visualizer",
+		ArgsUsage:   "[SCENE]",
 		Description: stageHelp,
 		Flags:       []cli.Flag{webpage.NoOpenFlag()},
 		Action: func(c *cli.Context) error {
+			if c.NArg() > 1 {
+				return console.Usagef("stage: too many arguments; expected one scene")
+			}
+			scene := c.Args().First()
+			if err := live.CheckScene(scene); err != nil {
+				return console.Usagef("stage: %v", err)
+			}
 			p, err := live.StageWithProgress(c.Context, web.WriteStage, progressFile())
 			if err != nil {
 				return console.Usagef("%v", err)
 			}
 			defer p.Close()
-			return webpage.ShowUntilInterrupted(e, c, p.Address+"\n", p.Address)
+			address := p.Address
+			if scene != "" {
+				address += "#stage=" + scene
+			}
+			return webpage.ShowUntilInterrupted(e, c, address+"\n", address)
 		},
 	}
 }
