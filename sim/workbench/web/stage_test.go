@@ -124,27 +124,22 @@ func TestClicksOnTheStage(t *testing.T) {
 	})
 }
 
-// watchRun clicks Run, and follows the first heartbeat from picture to picture until the leader has crashed.
+// watchRun runs until the leader has crashed, and returns at how many places the first heartbeat was drawn.
 const watchRun = `(async () => {
 	await choose("Random timeouts");
 	await button("Run");
-	const places = new Set(), times = [];
+	const places = new Set();
 	while (!textOf(".node-role").includes("down")) {
 		await new Promise(requestAnimationFrame);
 		const head = document.querySelector('.stage .flying [data-id="1"]');
 		if (head) places.add(head.getAttribute("transform"));
-		if (head ? times.length === 0 : times.length === 1) times.push(performance.now());
 	}
 	await button("Pause");
-	return {places: places.size, ms: times[1] - times[0]};
+	return places.size;
 })()`
 
 func TestRunningTimers(t *testing.T) {
 	p := openStage(t, 1366, 768)
-	type flight struct {
-		Places int
-		MS     float64
-	}
 	// A busy machine paints late, so the time is taken from the steps: they can only be slower than planned.
 	browser.Eval[int](p, `(() => {
 		const go = parley.stage.go.bind(parley.stage);
@@ -152,13 +147,11 @@ func TestRunningTimers(t *testing.T) {
 		parley.stage.go = (at, drops) => (shownAt[at] = performance.now(), go(at, drops));
 		return 0;
 	})()`)
-	t.Logf("painted: %+v", browser.Eval[flight](p, watchRun))
+	if places := browser.Eval[int](p, watchRun); places > 1 { // the tests' browser asks for reduced motion
+		t.Errorf("with reduced motion, a heartbeat is drawn at %d places", places)
+	}
 	if ms := browser.Eval[float64](p, `shownAt[2] - shownAt[1]`); ms < 400 {
 		t.Errorf("a heartbeat is shown for %.0f ms", ms)
-	}
-	browser.Eval[bool](p, `(parley.stage.timers.reducedMotion = {matches: true}, true)`)
-	if still := browser.Eval[flight](p, watchRun); still.Places > 1 {
-		t.Errorf("with reduced motion, a heartbeat is drawn at %d places", still.Places)
 	}
 	mustGive(t, p, []trial{
 		{`choose("150–300 ms")`, "The clock is Parley's, and the votes are hashicorp/raft's."},
@@ -167,8 +160,13 @@ func TestRunningTimers(t *testing.T) {
 		{`textOf(".stage-keys")`, "Autoplay"},
 		{`visit(() => location.hash = "stage=ex14")`, "These are the logs at the end of day 4."},
 		{`textOf(".network .node text")`, "Warsaw"},
-		{misfits + ` || "all fits"`, "all fits"},
 	})
+	for _, end := range []string{"ex14.27.n26", "ex18.22.n22", "ex19.6.n5"} {
+		mustGive(t, p, []trial{{`visit(() => location.hash = "stage=` + end + `").then(isOver).then(String)`, "true"}})
+		if wrong := browser.Eval[string](p, misfits); wrong != "" {
+			t.Errorf("at %s, this does not fit:\n%s", end, wrong)
+		}
+	}
 }
 
 func TestClientsAmongSevenNodes(t *testing.T) {
