@@ -113,6 +113,33 @@ func TestMarksAndLabelsReadRight(t *testing.T) {
 	p.MustBeClean("file:")
 }
 
+func TestAMoveAtARestartIsNotDrawnInTheCrash(t *testing.T) {
+	run := play(t, "late.yaml", []byte(`format: 2
+capitals: [north, south, isle]
+procedure: {rule: unanimous, window: 5d}
+plans: {truce: {lasts: 10d}}
+script:
+  - {at: day 1, propose: truce, by: [north, isle]}
+  - {at: day 2, crash: south, for: 2d}
+  - {at: day 3, consent: truce, by: south}
+`))
+	p := browser.Open(t, savePage(t, "", run), 1366, 768, false)
+	const gap = `((box) => box(".plot .phase.in-force")[0].left -
+		Math.max(...box(".plot .move rect").map(({ left, right }) => (left + right) / 2)))(
+		(all) => [...document.querySelectorAll(all)].map((el) => el.getBoundingClientRect()))`
+	if px := browser.Eval[float64](p, gap); px > 2 {
+		t.Errorf("South's consent is drawn %.0f px before the restart that let it through", px)
+	}
+}
+
+func TestTheHeadlineSaysOnceThatAFaultWasHarmless(t *testing.T) {
+	p := browser.Open(t, savePage(t, "", playLibrary(t, "temporary-pause")), 1366, 768, false)
+	head := browser.Eval[string](p, textOf(".outcome"))
+	if strings.Count(head, "did not change the outcome") != 1 {
+		t.Errorf("the headline is %q", head)
+	}
+}
+
 func TestVotesThatDoNotFitAreCounted(t *testing.T) {
 	p := browser.Open(t, savePage(t, "", playLibrary(t, "security-council-vote")), 1366, 768, false)
 	const late = `((adopted) => [...document.querySelectorAll(".plot .move.consent rect")]

@@ -167,9 +167,10 @@ function ruleOf(plan, run) {
  */
 function stateOf(plan, run, plans) {
   if (!plan) return { ...run.before, badge: "", reason: leadOf(run.before, run) };
-  const reason = leadOf(plan, run);
-  if (run.plans.size < 2) return { ...plan, headline: plan.why, reason };
+  if (run.plans.size < 2) return { ...plan, headline: plan.why, reason: leadOf(plan, run) };
   const listed = listedOf(plans, plan);
+  const linesTellOfFaults = listed.some(({ why, harmless }) => !why && harmless); // such a line has the whole reason
+  const reason = leadOf(linesTellOfFaults ? { ...plan, harmless: "" } : plan, run);
   const rest = plans.filter((other) => !listed.includes(other));
   const more = rest.length > 0 && h("span.plan-line", {}, countOf(rest));
   const own = reason !== causeOf(plan) && reason;

@@ -198,7 +198,7 @@ export function spread(ranked, axis, ends, decisions) {
       share(last, one, from, to);
       continue;
     }
-    const clear = Math.min(clearOf(ends, x, Math.max(from, (last?.x ?? -Infinity) + PITCH), to), to);
+    const clear = Math.min(clearOf(ends, x, Math.max(from, (last?.x ?? -Infinity) + PITCH)), to);
     spots.push({ ...one, others: [], x: clear, least: Math.min(least, to), from, to });
   }
   let limit = axis.right;
@@ -230,13 +230,12 @@ function share(spot, one, from, to) {
  * @param {number[]} ends
  * @param {number} x
  * @param {number} from
- * @param {number} to
  */
-function clearOf(ends, x, from, to) {
+function clearOf(ends, x, from) {
   for (const end of ends) {
     if (Math.abs(x - end) >= MARK + GRIP) continue;
     const [ahead, behind] = [end - MARK - GRIP, end + MARK + GRIP];
-    const goesAhead = (x < end || behind > to) && ahead >= from;
+    const goesAhead = x < end && ahead >= from; // a move that a restart lets through never stands in the crash
     x = goesAhead ? ahead : behind;
   }
   return x;

@@ -2055,9 +2055,10 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   }
   function stateOf(plan, run, plans) {
     if (!plan) return { ...run.before, badge: "", reason: leadOf(run.before, run) };
-    const reason = leadOf(plan, run);
-    if (run.plans.size < 2) return { ...plan, headline: plan.why, reason };
+    if (run.plans.size < 2) return { ...plan, headline: plan.why, reason: leadOf(plan, run) };
     const listed = listedOf(plans, plan);
+    const linesTellOfFaults = listed.some(({ why, harmless }) => !why && harmless);
+    const reason = leadOf(linesTellOfFaults ? { ...plan, harmless: "" } : plan, run);
     const rest = plans.filter((other) => !listed.includes(other));
     const more = rest.length > 0 && h("span.plan-line", {}, countOf(rest));
     const own = reason !== causeOf(plan) && reason;
@@ -2355,7 +2356,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         share(last, one, from, to2);
         continue;
       }
-      const clear = Math.min(clearOf(ends, x, Math.max(from, (last?.x ?? -Infinity) + PITCH), to2), to2);
+      const clear = Math.min(clearOf(ends, x, Math.max(from, (last?.x ?? -Infinity) + PITCH)), to2);
       spots.push({ ...one, others: [], x: clear, least: Math.min(least, to2), from, to: to2 });
     }
     let limit = axis.right;
@@ -2373,11 +2374,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     spot.least = Math.min(Math.max(spot.least, from), spot.to);
     spot.x = Math.max(spot.x, spot.least);
   }
-  function clearOf(ends, x, from, to2) {
+  function clearOf(ends, x, from) {
     for (const end of ends) {
       if (Math.abs(x - end) >= MARK + GRIP) continue;
       const [ahead, behind] = [end - MARK - GRIP, end + MARK + GRIP];
-      const goesAhead = (x < end || behind > to2) && ahead >= from;
+      const goesAhead = x < end && ahead >= from;
       x = goesAhead ? ahead : behind;
     }
     return x;
