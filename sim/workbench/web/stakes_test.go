@@ -2,9 +2,11 @@ package web_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/parley-sim/parley/sim/report/page/browser"
@@ -51,6 +53,14 @@ func TestBeforeYourChangeIsWhatUndoRestores(t *testing.T) {
 		enter(p, "for", c[0]+kb.Enter, "for: "+c[0])
 		p.Await(`document.querySelector(".run-tab .before").textContent === "before your change: ` + c[1] + `"`)
 	}
+}
+
+func TestBeforeYourChangeNamesAPlanThatIsGone(t *testing.T) {
+	two := strings.Replace(disputedZone, "script:", "  other: {}\nscript:", 1) + "  - {at: 20d, propose: other, by: lima}\n"
+	p, _ := openRun(t, two)
+	openGrip(p, "proposal")
+	browser.Do(p, chromedp.KeyEvent(kb.Delete))
+	p.Await(`/^before your change: (truce adopted|other lapsed)$/.test(document.querySelector(".run-tab .before").textContent)`)
 }
 
 func TestTheSheetOpensAtTheChangeAndStaysStill(t *testing.T) {
