@@ -113,6 +113,34 @@ func fileNamed(files []entry, name string) (found entry, ok bool) {
 	return found, ok
 }
 
+// ungradedCopies returns a remark if a folder has further copies of its scenario or its answers, in which the student
+// may have done the work. Those in the folder of another exercise are graded there.
+func (p *piece) ungradedCopies() []string {
+	if p.folder == nil {
+		return nil
+	}
+	var others []string
+	for _, name := range []string{p.folder.Lesson.Edit, lessons.AnswersFile} {
+		graded, _ := fileNamed(p.beside, name)
+		for _, e := range p.beside {
+			isCopy := e.path != graded.path && originalName(path.Base(e.path)) == originalName(name)
+			if isCopy && !p.isInOtherExercise(e) {
+				others = append(others, text.OneLine(e.path))
+			}
+		}
+	}
+	if others == nil {
+		return nil
+	}
+	return []string{fmt.Sprintf("other copies were not graded: %.200s", strings.Join(others, ", "))}
+}
+
+func (p *piece) isInOtherExercise(e entry) bool {
+	dir := path.Dir(e.path)
+	isItsState := func(x entry) bool { return path.Dir(x.path) == dir && originalName(path.Base(x.path)) == StateFile }
+	return dir != "." && slices.ContainsFunc(p.beside, isItsState)
+}
+
 // readFiles reads the files of a folder that an exercise needs. Students often leave out those that
 // they only had to read; the originals take their place.
 func (b *budget) readFiles(p *piece, l *lessons.Lesson) (map[string][]byte, error) {

@@ -149,6 +149,7 @@ func (k *marker) gradeZip(file string, isTop bool) {
 	for i := range pieces {
 		p := &pieces[i]
 		g := k.grade(p, b)
+		g.Notes = append(g.Notes, p.ungradedCopies()...)
 		if g.Folder = filepath.FromSlash(p.path); p.beside != nil && p.folder != nil {
 			from := 0
 			if isTop {
@@ -239,6 +240,7 @@ func (k *marker) gradeSender(who sender) (rows []Summary) {
 		if typed := p.folder.typedName; !couldBe(typed, who.name) {
 			g.Notes = append(g.Notes, fmt.Sprintf("the name in the file is “%.60s”", text.OneLine(typed)))
 		}
+		g.Notes = append(g.Notes, p.ungradedCopies()...)
 		at := slices.IndexFunc(rows, func(x Summary) bool { return x.ID == g.ID })
 		if at < 0 {
 			rows = append(rows, g)

@@ -347,3 +347,14 @@ func TestExercise9NeedsNoGo(t *testing.T) {
 		t.Errorf("got the reason %q, want that the deals were changed", g.Reason)
 	}
 }
+
+func TestARemarkNamesCopiesThatAreNotGraded(t *testing.T) {
+	l, work, _ := quickExercise()
+	sent := work.and(files{"answers.yaml": "outcome:", "answers (2).yaml": work["answers.yaml"], "final/talks.yaml": "x"})
+	download := files{"all.zip": sent.named("Ana Li_7_assignsubmission_file/").zipped()}
+	all := mark(t, filepath.Join(download.write(t), "all.zip"), l)
+	const want = "other copies were not graded: final/talks.yaml, answers (2).yaml"
+	if len(all) != 1 || !slices.Contains(all[0].Notes, want) {
+		t.Errorf("got %+v, want the remark %q", all, want)
+	}
+}

@@ -159,13 +159,13 @@ func (t *logTable) writeCopies() {
 	for _, nodes := range t.groups(func(a, b int) bool { return reflect.DeepEqual(t.Nodes[a].Holds, t.Nodes[b].Holds) }) {
 		held := t.Nodes[nodes[0]].Holds
 		who := strings.Join(each(nodes, func(n int) string { return t.name(n) + t.Nodes[n].states() }), ", ")
-		hold := "State on " + who + ":"
+		hold := "Plans on " + who + ":"
 		t.Gap()
 		switch {
 		case held == nil:
 			t.Para(text.Plain, "", level, who+": cannot read "+t.unread(nodes))
 		case len(held) == 0:
-			t.Para(text.Plain, "", level, hold+" no plans")
+			t.Para(text.Plain, "", level, hold+" none")
 		default:
 			t.writePlans(hold, held)
 		}

@@ -229,7 +229,7 @@ func (t contraster) otherCourse(v *terms.PlanView, change account.Change) string
 	switch {
 	case change == account.ChangedStart && account.HasHeld(v):
 		return "(in force from " + t.since(a.Since) + ")"
-	case change == account.ChangedStart && a.Since != 0:
+	case change == account.ChangedStart && a.Since != 0 && a.Status == terms.Collapsed:
 		return "(ended as soon as it entered into force)"
 	case change == account.ChangedStart:
 		return "(never in force)"

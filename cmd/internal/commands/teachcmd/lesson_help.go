@@ -50,7 +50,8 @@ In a Moodle or Canvas download:
     told apart by their numbers.
   - A PDF, a text file, a damaged zip file or a directory without lesson.json
     earns no points on its own, and the report gives the reason.
-  - Renamed files such as talks-1.yaml or "answers (2).yaml" still count.
+  - Renamed files such as talks-1.yaml or "answers (2).yaml" still count. If
+    the original is there too, it counts, and a remark names the copies.
   - With several copies of an exercise, the best counts, with a remark.
   - A file with another student's name in it counts, and that name is shown.
   - An exact copy of a classmate's checked work counts, with a remark for

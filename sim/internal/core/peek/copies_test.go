@@ -141,7 +141,10 @@ func TestTableAndPictureSayWhatALocalReadGives(t *testing.T) {
 			table := report.LogViewAt(run.Report, run.Events, at).Table(report.Options{Width: 200}, 0)
 			for c, want := range held {
 				name := s.Charter.Capitals[c].Name
-				line := regexp.MustCompile(`State on [^:]*` + name + `[^:]*: (.*)`).FindStringSubmatch(table)
+				line := regexp.MustCompile(`Plans on [^:]*` + name + `[^:]*: (.*)`).FindStringSubmatch(table)
+				if line != nil && line[1] == "none" {
+					line[1] = "no plans"
+				}
 				if drawn := film.Runs[0].Course.holds(c, int64(at)); line == nil || line[1] != want || drawn != want {
 					t.Fatalf("seed %d, at %v: %s gives %q; the picture has %q, and the table\n%s", seed, at.Sub(s.Start), name, want, drawn, table)
 				}
