@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/parley-sim/parley/scenarios/lessons"
 )
 
 // handedIn has the extensions of the files that students hand in. The workbench saves work in .json
@@ -43,7 +45,11 @@ func workBelow(path string, levels int, whole func(string) bool) (found []string
 		return []string{path}
 	}
 	if levels == 0 {
-		return exercisesIn(path)
+		found = exercisesIn(path)
+		if found == nil && hasAnswers(path) { // it has lost its StateFile, and the report must say so
+			return []string{path}
+		}
+		return found
 	}
 	if IsOwn(path) {
 		return nil
@@ -61,6 +67,11 @@ func workBelow(path string, levels int, whole func(string) bool) (found []string
 
 func hasProgress(dir string) bool {
 	_, err := os.Stat(filepath.Join(dir, StateFile))
+	return err == nil
+}
+
+func hasAnswers(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, lessons.AnswersFile))
 	return err == nil
 }
 

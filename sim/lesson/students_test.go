@@ -101,3 +101,15 @@ func TestStudentsOfLayouts(t *testing.T) {
 		}
 	}
 }
+
+func TestWorkWithoutItsProgressFileIsNamed(t *testing.T) {
+	l, passes, _ := quickExercise()
+	lost := files{"answers.yaml": passes["answers.yaml"], "talks.yaml": passes["talks.yaml"]}
+	top := passes.named("ana/lesson-1/").and(lost.named("ben/lesson-1/")).write(t)
+	isNamed := func(g lesson.Summary) bool {
+		return g.Folder == filepath.Join(top, "ben", "lesson-1") && strings.Contains(g.Error, lesson.StateFile)
+	}
+	if all := mark(t, top, l); !slices.ContainsFunc(all, isNamed) {
+		t.Errorf("the report does not say what Ben's directory lacks: %+v", all)
+	}
+}
