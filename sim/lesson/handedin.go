@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"os"
 	"path"
 	"slices"
 	"strings"
@@ -133,6 +134,15 @@ func (p *piece) ungradedCopies() []string {
 		return nil
 	}
 	return []string{fmt.Sprintf("other copies were not graded: %.200s", strings.Join(others, ", "))}
+}
+
+// listing lists a folder on the disk, for ungradedCopies. The entries cannot be opened.
+func listing(dir string) (all []entry) {
+	list, _ := os.ReadDir(dir) // a file has none
+	for _, e := range list {
+		all = append(all, entry{path: e.Name()})
+	}
+	return all
 }
 
 func (p *piece) isInOtherExercise(e entry) bool {

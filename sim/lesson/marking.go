@@ -122,7 +122,10 @@ func (k *marker) gradeOnDisk(file string) {
 		k.all = append(k.all, k.grade(&piece{path: file, err: err}, nil))
 	}
 	for _, f := range folders {
-		k.all = append(k.all, k.grade(&piece{path: file, folder: f}, nil))
+		g := k.grade(&piece{path: file, folder: f}, nil)
+		listed := piece{folder: f, beside: listing(file)}
+		g.Notes = append(g.Notes, listed.ungradedCopies()...)
+		k.all = append(k.all, g)
 	}
 }
 

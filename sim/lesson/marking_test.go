@@ -357,4 +357,8 @@ func TestARemarkNamesCopiesThatAreNotGraded(t *testing.T) {
 	if len(all) != 1 || !slices.Contains(all[0].Notes, want) {
 		t.Errorf("got %+v, want the remark %q", all, want)
 	}
+	all = mark(t, sent.named("ana/").write(t), l)
+	if len(all) != 1 || !slices.Contains(all[0].Notes, "other copies were not graded: answers (2).yaml") {
+		t.Errorf("got %+v, want the remark for a directory too", all)
+	}
 }
