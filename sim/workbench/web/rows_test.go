@@ -73,7 +73,7 @@ const drawnGrips = `(() => {
 		const wider = (box) => ({...box, left: box.left - 13, right: box.right + 13});
 		const fault = geometry.spans.find(({span, box}) => !span.plan && span.step && has(wider(box), corner.x, corner.y))?.span;
 		const [start, end] = [fault?.step, fault?.endStep ?? fault?.step];
-		const steps = mark ? [mark.step] : grip.matches(".of-start") ? [start] : grip.matches(".of-end") ? [end] : [start, end];
+		const steps = mark && grip.matches(".of-mark") ? [mark.step] : grip.matches(".of-start") ? [start] : grip.matches(".of-end") ? [end] : [start, end];
 		const isLate = x - corner.x > (geometry.left + geometry.right) / 2 && !grip.matches(".of-body");
 		return {Name: grip.ariaLabel, X: x, Y: y, By: isLate ? -70 : 70, Lines: [...new Set(steps.filter(Boolean).map(({line}) => line))]};
 	});
