@@ -21,10 +21,10 @@ Examples:
   parley import positions.xlsx --into talks.yaml -o talks.yaml
   parley import domains/sale --bargain -o sale.yaml
 
-SHEET is a .csv or .xlsx file in one of these layouts:
-  values   the columns Article and Value, one column per draft (mark its
-           values with x), and one per party (refuses, needs, accepts, or
-           points)
+SHEET is a .csv, .tsv or .xlsx file in one of these layouts:
+  values   the columns Term (or Article) and Value, one column per draft
+           (mark its values with x), and one per party (refuses, needs,
+           accepts, or points)
   issues   one row per issue, with Issue in the top-left cell
   parties  one row per party, with Party in the top-left cell
   long     the columns Party, Issue and Position
@@ -89,7 +89,7 @@ func ImportCommand(e *console.Env) *cli.Command {
 			}
 			for _, flag := range []string{"into", "same", "new", "sheet", "layout", "column"} {
 				if c.IsSet(flag) {
-					return console.Usagef("import: --%s applies only to spreadsheets (.csv or .xlsx)", flag)
+					return console.Usagef("import: --%s applies only to spreadsheets (.csv, .tsv or .xlsx)", flag)
 				}
 			}
 			options := domains.Options{Format: domains.Format(c.String("format")), Steps: c.Int("steps"), Profiles: c.StringSlice("profile")}
