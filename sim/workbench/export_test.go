@@ -2,11 +2,14 @@ package workbench_test
 
 import (
 	"encoding/csv"
+	"fmt"
+	"math/rand/v2"
 	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/depth"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/workbench"
 )
@@ -77,9 +80,6 @@ func TestSheetReturns(t *testing.T) {
 		if got := reimport(t, x.Content, text); got != text {
 			t.Errorf("%s changes by %q", id, linesOnlyIn(got, text))
 		}
-		if id == "march-truce" {
-			continue // its scope has only one value, which a sheet for a new scenario must not have
-		}
 		const stepless = "security-council-vote" // its range of 1 to 6 ships gets a step, and then a row for each number
 		if got := export(t, reimport(t, x.Content, ""), "csv", "").Content; got != x.Content && id != stepless {
 			t.Errorf("%s: the sheet changes from\n%s\nto\n%s", id, x.Content, got)
@@ -87,6 +87,34 @@ func TestSheetReturns(t *testing.T) {
 		for _, reader := range []string{"", scenarios.Everyone} {
 			export(t, text, "html", reader)
 		}
+	}
+}
+
+// TestSheetWithSingleValuesReturns exports scenarios whose terms have only the values that one or two plans give them.
+func TestSheetWithSingleValuesReturns(t *testing.T) {
+	values := []string{"European", `"air, sea, energy"`, "true", "false", "500", "2.5", "30d", "20 km", "50%", "2025-2026", "10 to 20 km",
+		"1-2 weeks", "30 to 10", "at least 5", "Total", "none", "[north, south]"}
+	for _, seed := range depth.Seeds(uint64(200)) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 0))
+			settings := []string{"monitors: " + oneOf(r, "UN", "OSCE")}
+			for _, title := range []string{"scope", "1. Zone", "1. Period"}[:1+r.IntN(3)] {
+				settings = append(settings, title+": "+oneOf(r, values...))
+			}
+			text := "format: 2\nscenario: s\ncapitals: [north, south]\nprocedure: {rule: unanimous, window: 5d}\nplans:\n" +
+				"  truce: {terms: {" + strings.Join(settings, ", ") + "}}\n" + oneOf(r, "", "  other: {terms: {monitors: EU, 1. Aid: food}}\n") +
+				"script:\n  - {at: day 1, propose: truce, by: north}\n"
+			for _, reader := range []string{"", "south"} {
+				sheet := export(t, text, "csv", reader).Content
+				if got := reimport(t, sheet, text); got != text {
+					t.Errorf("the scenario changes by %q\n%s", linesOnlyIn(got, text), sheet)
+				}
+				imported := reimport(t, sheet, "")
+				if got := export(t, imported, "csv", "").Content; reader == "" && got != sheet {
+					t.Errorf("the sheet changes from\n%s\nto\n%s", sheet, got)
+				}
+			}
+		})
 	}
 }
 

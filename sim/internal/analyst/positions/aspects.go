@@ -132,7 +132,8 @@ func findOwners(columns []*Column) {
 		own[key(c.owner)] = append(own[key(c.owner)], c)
 	}
 	isAlone := func(c *Column) bool {
-		return c.aspect <= positionAspect && len(own[key(c.owner)]) == 1 && !author().MatchString(c.Heading)
+		isPlan := author().MatchString(c.Heading) || namesPrivatePlan(c.Heading)
+		return c.aspect <= positionAspect && len(own[key(c.owner)]) == 1 && !isPlan
 	}
 	for _, c := range columns {
 		owner, a := splitAspect(c.Heading)

@@ -29,7 +29,7 @@ func (b *binder) bindValues(a *Article) {
 	case b.was[a] != nil && len(b.was[a].Options) == 1:
 	case b.inWords:
 		b.Notes = append(b.Notes, b.widen(a))
-	default:
+	case b.old.needsTwo:
 		b.wrong = append(b.wrong, grid.Quoted(a.Title)+" is a new term with only one value. Add a row with another, or write “yes”.")
 	}
 }

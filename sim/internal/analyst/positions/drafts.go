@@ -3,6 +3,7 @@ package positions
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -69,60 +70,89 @@ func (r *reader) readNumber(a *Article, row Row, column int) terms.Number {
 	return row.From
 }
 
-const working = " (working text)"
-
-// marksPrivateDraft also accepts the manual's word. Exported sheets keep the other, which every release treats as private.
-func marksPrivateDraft(heading string) bool {
-	return strings.HasSuffix(heading, working) || strings.HasSuffix(heading, " (private draft)")
-}
-
-// heading returns the title of a draft, with its author.
+// heading returns the title of a draft, with its author. A title with a private label is quoted, so that it returns as a title.
 func (d *Draft) heading() string {
+	title, label := d.Title, ""
+	if hasPrivateLabel(d.Title) {
+		title, label = inQuotes(d.Title), " (by the mediator)"
+	}
 	switch {
 	case d.Working && d.By != nil:
-		return d.Title + " (assumed for " + d.By.Name + ")"
+		label = " (assumed for " + d.By.Name + ")"
 	case d.Working:
-		return d.Title + working
+		label = working
 	case d.By != nil:
-		return d.Title + " (by " + d.By.Name + ")"
+		label = " (by " + d.By.Name + ")"
 	}
-	return d.Title
+	return title + label
 }
 
-// findAuthor reads "(by North)", "(assumed for North)" or "(working text)" in the heading of a draft, and
+// oldDraft returns the draft with some title in the scenario into which the sheet returns, or nil.
+func (r *reader) oldDraft(title string) *Draft {
+	return first(cmp.Or(r.Into, &Sheet{}).Drafts, func(old *Draft) bool { return key(old.Title) == key(title) })
+}
+
+// withoutAuthor returns a heading without "(by North)" or "(assumed for North)".
+func withoutAuthor(heading string) string {
+	for _, label := range []pattern{author, assumedFor} {
+		if m := label().FindStringSubmatch(heading); m != nil {
+			return m[1]
+		}
+	}
+	return heading
+}
+
+// privateTitle returns the title of a draft whose heading calls it private.
+func (r *reader) privateTitle(c *Column) string {
+	// The scenario can have the label in the title. That plan must become private, and not get a private twin.
+	for _, title := range []string{c.Heading, withoutAuthor(c.Heading), strings.TrimSuffix(c.Heading, working)} {
+		if r.oldDraft(title) != nil {
+			return title
+		}
+	}
+	titleOf := func(c *Column) string { return unquoted(withoutAuthor(c.unlabelled())) }
+	title := titleOf(c)
+	isNamesake := func(o *Column) bool { return o != c && key(titleOf(o)) == key(title) }
+	if title == "" || slices.ContainsFunc(r.open(), isNamesake) { // the next round knows a plan by its title
+		return c.Heading
+	}
+	return title
+}
+
+// findAuthor reads "(by North)", "(assumed for North)" or a private label in the heading of a draft, and
 // says what the column holds. Among positions in words, a draft without an author is nobody's.
 func (r *reader) findAuthor(c *Column, d *Draft) {
 	into := cmp.Or(r.Into, &Sheet{})
-	oldDraft := func(title string) *Draft {
-		return first(into.Drafts, func(old *Draft) bool { return key(old.Title) == key(title) })
-	}
 	party := func(name string) *Party {
 		named := func(p *Party) bool { return bare(p.Name) == bare(name) }
 		return cmp.Or(first(r.Parties, named), first(into.Parties, named))
 	}
 	by, assumed := author().FindStringSubmatch(c.Heading), assumedFor().FindStringSubmatch(c.Heading)
 	switch {
-	case oldDraft(c.Heading) != nil:
-		d.isUnsaid, d.Working = true, oldDraft(c.Heading).Working
+	case c.isPrivate(): // this overrules an author
+		d.Title, d.Working, d.isPrivate = r.privateTitle(c), true, true
+		if !strings.HasSuffix(c.Heading, working) {
+			r.note("%s is kept private, as its heading says, so no party’s copy shows it.", grid.Quoted(d.Title))
+		}
+	case r.oldDraft(c.Heading) != nil:
+		d.isUnsaid, d.Working = true, r.oldDraft(c.Heading).Working
 		if d.Working {
 			c.Doubt = "It stays private until its heading says who proposed it: (by …)."
 		}
 	case assumed != nil:
-		d.Title, d.By, d.Working = cmp.Or(assumed[1], c.Heading), party(assumed[2]), true
-	case marksPrivateDraft(key(c.Heading)):
-		d.Title, d.Working = strings.TrimSpace(c.Heading[:strings.LastIndexByte(c.Heading, '(')]), true
+		d.Title, d.By, d.Working = cmp.Or(unquoted(assumed[1]), c.Heading), party(assumed[2]), true
 	case by == nil:
 		d.isUnsaid, d.Working = true, r.inWords
 	case party(by[2]) != nil:
 		d.By = party(by[2])
-		d.Title = by[1]
+		d.Title = unquoted(by[1])
 		if d.Title == "" || bare(d.Title) == bare(d.By.Name) {
 			d.Title = paperOf(d.By)
 		}
 	case isMediator(by[2]):
-		d.Title = cmp.Or(by[1], c.Heading)
-	case oldDraft(by[1]) != nil:
-		d.Title, d.isUnsaid, d.Working = by[1], true, oldDraft(by[1]).Working
+		d.Title = cmp.Or(unquoted(by[1]), c.Heading)
+	case r.oldDraft(unquoted(by[1])) != nil:
+		d.Title, d.isUnsaid, d.Working = unquoted(by[1]), true, r.oldDraft(unquoted(by[1])).Working
 		c.Doubt = fmt.Sprintf("No party is called %s, so its author stays as it is.", grid.Quoted(by[2]))
 	default:
 		c.Doubt = fmt.Sprintf("No party is called %s, so the plan is not attributed to any party.", grid.Quoted(by[2]))
@@ -142,6 +172,9 @@ func (r *reader) findAuthor(c *Column, d *Draft) {
 
 // Changes says how a draft differs from the scenario's in who has tabled it. A heading that is silent changes nothing.
 func (d *Draft) Changes(old *Draft) (tabled, untabled bool) {
+	if d.isPrivate && old.By != nil { // as an assumed position, it would still be in that party's copy
+		return false, true
+	}
 	return !d.isUnsaid && old.Working && !d.Working, !d.isUnsaid && !old.Working && d.Working
 }
 

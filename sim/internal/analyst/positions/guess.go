@@ -222,6 +222,10 @@ func (x *guesser) knownRole(c *Column) Role {
 		return RoleParty
 	case slices.ContainsFunc(x.Into.Drafts, func(d *Draft) bool { return key(d.Title) == head || key(d.heading()) == head }):
 		return RoleDraft
+	case hasPrivateLabel(c.Heading):
+		if x.knownRole(&Column{Heading: c.unlabelled()}) == RoleDraft {
+			return RoleDraft
+		}
 	}
 	return ""
 }

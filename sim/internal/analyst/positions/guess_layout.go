@@ -186,7 +186,8 @@ func (x *guesser) hasRowsOfValues(titles, values *Column, others []*Column) bool
 		return x.isMostly(c, func(word string) bool { return stanceOf(word).word != "" })
 	}
 	isDraft := func(c *Column) bool {
-		return (draftHead().MatchString(key(c.Heading)) || author().MatchString(c.Heading)) && x.isMostly(c, isX)
+		isNamed := draftHead().MatchString(key(c.Heading)) || author().MatchString(c.Heading) || hasPrivateLabel(c.Heading)
+		return isNamed && x.isMostly(c, isX)
 	}
 	return x.repeats(titles) || slices.ContainsFunc(others, isDraft) || x.isMostly(values, isStretch) && slices.ContainsFunc(others, hasLimits)
 }

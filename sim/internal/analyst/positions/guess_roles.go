@@ -128,15 +128,20 @@ func (x *guesser) mustBeParty(c *Column) bool {
 	head := key(c.Heading)
 	owner, a := splitAspect(c.Heading)
 	isRole := remarks.Are(c.Heading) || doubtHead().MatchString(head) || isPlainDraft(head) || remarks.NotesWord().MatchString(key(c.group))
-	hasAuthor := author().MatchString(head) || assumedFor().MatchString(head) || marksPrivateDraft(head)
+	hasAuthor := author().MatchString(head) || assumedFor().MatchString(head) || namesPrivatePlan(c.Heading)
 	if head == "" || isRole || hasAuthor || owner == "" || a != noAspect && !x.areParties {
 		return false
 	}
+	return x.areParties || x.showsRedLines(c)
+}
+
+// showsRedLines reports whether a column has a red line in a cell, or another column with its red lines.
+func (x *guesser) showsRedLines(c *Column) bool {
 	hasItsRedLines := func(o *Column) bool {
 		owner, isIts := strings.CutPrefix(o.Heading, c.Heading+" ")
 		return isIts && redLineHead().MatchString(key(owner))
 	}
-	return x.areParties || x.hasAny(c, HasRedLine) || slices.ContainsFunc(x.columns, hasItsRedLines)
+	return x.hasAny(c, HasRedLine) || slices.ContainsFunc(x.columns, hasItsRedLines)
 }
 
 // isPlainDraft reports whether a key is "draft" or "draft 2".

@@ -19,7 +19,8 @@ func (x *guesser) rolesInWords() {
 	findAspects(beside)
 	findOwners(open)
 	for _, c := range open {
-		if m := author().FindStringSubmatch(c.owner); m != nil && c.aspect.isLimit() {
+		owner, _ := cutPrivateLabel(c.owner)
+		if m := author().FindStringSubmatch(owner); m != nil && c.aspect.isLimit() {
 			c.owner = m[2]
 		}
 		if x.wanted[c] == "" {
@@ -50,8 +51,10 @@ func (x *guesser) roleInWords(c *Column) {
 		c.quote("Its heading does not include a party’s name, as in “North red line”.")
 	case aspectHead().MatchString(head):
 		c.Role, c.Says, c.Doubt = RoleNotes, "not read", "Its heading does not include a party’s name, as in “North position”."
-	case author().MatchString(head), assumedFor().MatchString(head), marksPrivateDraft(head):
+	case author().MatchString(head), assumedFor().MatchString(head), namesPrivatePlan(c.Heading):
 		c.Role = RoleDraft
+	case x.mayNamePrivatePlan(c):
+		c.Role, c.Doubt = RoleDraft, "If it is a party rather than a plan, remove the label from its name."
 	case x.mustBeParty(c):
 		c.Role = RoleParty
 		if draftHead().MatchString(head) || bridgeHead().MatchString(head) {
@@ -107,13 +110,13 @@ func (x *guesser) findRemarks(open []*Column) {
 func (x *guesser) findAuthors(open []*Column) {
 	taken := map[string]bool{}
 	for _, c := range open {
-		if c.Role == RoleParty && !c.aspect.isLimit() && !author().MatchString(c.Heading) {
+		if c.Role == RoleParty && !c.aspect.isLimit() && !author().MatchString(c.unlabelled()) {
 			taken[bare(c.owner)] = true
 		}
 	}
 	needsParties := len(taken) < 2 && x.Into == nil
 	for _, c := range open {
-		m := author().FindStringSubmatch(c.Heading)
+		m := author().FindStringSubmatch(c.unlabelled())
 		if m == nil || c.Role == RoleNotes {
 			continue
 		}

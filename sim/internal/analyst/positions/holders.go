@@ -42,14 +42,14 @@ func (r *reader) holders(open []*Column) (all []*holder) {
 	return all
 }
 
-// takePositions gives a party its column. If the heading has "(by …)", it has tabled these words.
+// takePositions gives a party its column. If the heading has "(by …)" and no private label, it has tabled these words.
 func (h *holder) takePositions(c *Column) {
 	h.column = c
 	m := author().FindStringSubmatch(c.Heading)
-	if m == nil {
+	if m == nil || c.isPrivate() {
 		return
 	}
-	h.draft.Working, h.draft.isAssumed, h.draft.Title = false, false, m[1]
+	h.draft.Working, h.draft.isAssumed, h.draft.Title = false, false, unquoted(m[1])
 	if m[1] == "" || bare(m[1]) == bare(m[2]) {
 		h.draft.Title = paperOf(h.party)
 	}

@@ -233,7 +233,7 @@ func (x *wordReader) partyOf(h *holder) *Party {
 	if h.party != nil {
 		return h.party
 	}
-	if m := author().FindStringSubmatch(h.column.Heading); m != nil {
+	if m := author().FindStringSubmatch(h.column.unlabelled()); m != nil {
 		return first(x.Parties, func(p *Party) bool { return bare(p.Name) == bare(m[2]) })
 	}
 	return nil
@@ -277,6 +277,9 @@ func (x *wordReader) addDrafts() {
 			x.Drafts, c.Says = append(x.Drafts, d), "a party, and its plan"
 			if d.isAssumed {
 				assumed, c.Says = h.party, "a party, and its assumed position"
+			}
+			if c.isPrivate() && author().MatchString(c.unlabelled()) {
+				x.note("%s is kept private, as its heading says, so no other party’s copy shows it.", grid.Quoted(c.Heading))
 			}
 			c.Says += x.gaps(d, ", which leaves out ")
 			if h.party.count(Cell.IsLimit) > 0 {

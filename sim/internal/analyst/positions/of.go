@@ -40,7 +40,7 @@ func (d *Draft) has(a *Article) bool {
 func Whole(s *scenarios.Scenario) *Sheet { return sheetOf(s, false) }
 
 func sheetOf(s *scenarios.Scenario, isVersion bool) *Sheet {
-	sh, w, tests := &Sheet{}, report.WordsIn(s), feasible.TestsByTerm(s)
+	sh, w, tests := &Sheet{needsTwo: !s.Charter.Rules().HasOwnWords()}, report.WordsIn(s), feasible.TestsByTerm(s)
 	sh.addParties(s, w)
 	for _, plan := range s.Plans {
 		d := &Draft{ID: plan.ID, Title: text.OneLine(w.Title(plan.ID)), Working: plan.Working, Choices: map[*Article]Choice{}}

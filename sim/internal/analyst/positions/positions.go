@@ -60,6 +60,7 @@ type Sheet struct {
 	HasWalkAways bool // it has the row for them
 	HasWording   bool // it has the column for it
 	inWords      bool // it has one row for each article, and positions in words or marks
+	needsTwo     bool // it is of a scenario whose rules allow no choice with one value
 	hasTrades    bool // an empty cell of it says that there is no trade
 
 	wordRows map[string]bool       // in words: the keys of the titles of all rows, also of those without values
@@ -107,6 +108,7 @@ type Draft struct {
 	Choices   map[*Article]Choice // an article without one is left out
 	isAssumed bool                // it is made of a party's column in words
 	isUnsaid  bool                // its heading does not say whether somebody has tabled it
+	isPrivate bool                // its heading has a private label
 }
 
 // Choice is a row of an article and, in a range, the number.
@@ -180,6 +182,8 @@ type Column struct {
 	isQuoted bool // it is not read, and the briefing quotes it
 	isChosen bool // the user has given it its role
 	isAside  bool // it is quoted, though its heading names no limit
+
+	inPrivateGroup bool // the heading above its own has a private label
 }
 
 func (c *Column) String() string {

@@ -15,7 +15,7 @@ import (
 
 // isTabled reports whether all parties see a holder's column.
 func (x *wordReader) isTabled(h *holder) bool {
-	if h.column == nil || h.draft.isAssumed || h.column.Role == RoleBridge {
+	if h.column == nil || h.draft.isAssumed || h.column.Role == RoleBridge || h.column.isPrivate() {
 		return false
 	}
 	isOldPaper := func(d *Draft) bool { return !d.Working && key(d.Title) == key(h.column.Heading) }
@@ -25,6 +25,9 @@ func (x *wordReader) isTabled(h *holder) bool {
 // readerOf returns the party whose version shows a holder's column, or nil.
 func (x *wordReader) readerOf(h *holder) *Party {
 	if h.party == nil {
+		if h.column.isPrivate() {
+			return nil
+		}
 		if m := assumedFor().FindStringSubmatch(h.column.Heading); m != nil {
 			return first(x.Parties, func(p *Party) bool { return bare(p.Name) == bare(m[2]) })
 		}

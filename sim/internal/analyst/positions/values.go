@@ -58,7 +58,11 @@ func (r *reader) checkTitles() {
 			return old != nil && old.hasLabel(key(row.Label)) && !other.hasLabel(key(row.Label))
 		}
 		isAlone := len(a.Rows) == 1 && old == nil && !isOneOf(label, "yes", "no", "true", "false") && !strings.ContainsFunc(label, unicode.IsDigit)
-		if isAlone || !slices.ContainsFunc(a.Rows, func(row Row) bool { return !isLacked(row) }) {
+		switch {
+		case isAlone && r.Into == nil: // two terms can also share a number
+			r.noteCell(a.Rows[0].at, r.title, "it was read as a separate term. If its value belongs to %s, write the same title in all rows.",
+				grid.Quoted(other.Title))
+		case isAlone, !slices.ContainsFunc(a.Rows, func(row Row) bool { return !isLacked(row) }):
 			r.mistake(a.Rows[0].at, r.title, "%s has a value of %s. Write the same title in all rows of a term.",
 				grid.Quoted(a.Title), grid.Quoted(other.Title))
 		}
@@ -101,19 +105,46 @@ func (a *Article) readFlag() bool {
 func (r *reader) readKind(a *Article, ticked []*Column) {
 	old := r.known[key(a.Title)]
 	isOld := func(row Row) bool { return old != nil && old.hasLabel(key(row.Label)) }
-	switch {
+	switch words, isQuoted := cutQuotes(a.Rows[0].Label); {
+	case len(a.Rows) == 1 && isQuoted && looksLikeRange(words) && !isOld(a.Rows[0]):
+		a.Kind, a.Rows[0].Label = terms.KindChoice, words
+		r.noteSingleValue(a)
 	case a.readFlag():
 	case old != nil && !old.isRange() && slices.ContainsFunc(a.Rows, isOld): // such as the words 1-2 and 3-4
 		a.Kind = terms.KindChoice
 	case old != nil && !slices.ContainsFunc(a.Rows, func(row Row) bool { return !isOld(row) }):
 		a.takeStretches(old)
 	case r.readRange(a, ticked, old):
-	case len(a.Rows) == 1 && r.Into == nil:
+	case len(a.Rows) == 1 && r.Into == nil && r.mayBeMisread(a.Rows[0].at):
 		r.mistake(a.Rows[0].at, r.value, "%s has only one value. Add a row with another, or write “yes”.%s", a.name(),
 			r.shortHint(a.Rows[0].at))
 	default:
 		a.Kind = terms.KindChoice
+		r.noteSingleValue(a)
 	}
+}
+
+// mayBeMisread reports whether a row lacks a cell, or its column of values was only guessed. Then a term with
+// one value is more likely a mistake.
+func (r *reader) mayBeMisread(row int) bool {
+	values := r.columns[r.value]
+	isNamed := values.isChosen || headed([]string{key(values.Heading)}, valueHeads) >= 0
+	return !isNamed || r.g.Short[r.g.Rows[row]]
+}
+
+// noteSingleValue points out a new choice with one value, unless [Sheet.Bind] will refuse it.
+func (r *reader) noteSingleValue(a *Article) {
+	if len(a.Rows) > 1 || r.known[key(a.Title)] != nil || r.Into != nil && r.Into.needsTwo {
+		return
+	}
+	r.noteCell(a.Rows[0].at, r.value, "it was read as the only value of %s. If it has others, add a row for each.", a.name())
+}
+
+// looksLikeRange reports whether a value such as "2025-2026" would be read as a range if it stood alone.
+// An export quotes such a value.
+func looksLikeRange(label string) bool {
+	s, err := bothThousands.stretch(label)
+	return s != nil || err != nil
 }
 
 // takeStretches makes the article a range with some stretches of old, whatever its unit looks like. They

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/sheet"
 )
@@ -36,6 +37,9 @@ func (s *Sheet) Cells() [][]string {
 
 func (s *Sheet) row(a *Article, i int) []string {
 	row := []string{a.Title, a.Rows[i].Label} // with its title, a row can be sorted and filtered
+	if a.Kind == terms.KindChoice && len(a.Rows) == 1 && looksLikeRange(row[1]) {
+		row[1] = inQuotes(row[1])
+	}
 	for _, d := range s.Drafts {
 		switch c, set := d.Choices[a]; {
 		case !set || c.Row != i:
@@ -53,6 +57,16 @@ func (s *Sheet) row(a *Article, i int) []string {
 		row = append(row, a.Rows[i].Wording)
 	}
 	return row
+}
+
+// inQuotes marks words that an import must take as they are. Unlike a quotation in a message, it never shortens them.
+func inQuotes(words string) string { return "“" + words + "”" }
+
+// cutQuotes undoes [inQuotes].
+func cutQuotes(cell string) (words string, isQuoted bool) {
+	words, opens := strings.CutPrefix(cell, "“")
+	words, closes := strings.CutSuffix(words, "”")
+	return words, opens && closes
 }
 
 // Shown returns cells as a written sheet has them: with one word each, so a limit hides the others.
