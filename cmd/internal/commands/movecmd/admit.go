@@ -354,9 +354,7 @@ func changeMembership(ctx context.Context, e *console.Env, c *cli.Context, s *co
 		text += e.Wrap(c, report.Clean(effect)+"\n")
 	}
 	for _, o := range state.AgreeAgain {
-		text += report.Clean(fmt.Sprintf("Enough capitals have now agreed to %s %s, but this has not taken effect yet. "+
-			"To trigger a recount, one of %s must run: parley %[1]s %[2]s",
-			o.Verb, o.Capital, strings.Join(o.By, ", "))) + "\n"
+		text += agreeAgainText(o, m.Capital)
 	}
 	return errors.Join(e.Output(c, state, text), console.Exit(outcomeStatus[a.Outcome]))
 }

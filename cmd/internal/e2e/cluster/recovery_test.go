@@ -218,8 +218,9 @@ func TestAddressOfAnotherCapital(t *testing.T) {
 	m.Do(0, "admit", "bern", "--as", "kyiv", "--role", "observer", "--new-folder", filepath.Join(t.TempDir(), "bern"))
 	m.Do(0, "admit", "bern", "--as", "moscow")
 	m.Do(0, "expel", "london", "--as", "kyiv")
-	harness.WantText(t, m.Do(0, "expel", "london", "--as", "moscow").Out, "London is expelled", "one of kyiv, moscow must run: parley admit bern")
-	harness.WantText(t, m.Do(0, "admit", "bern", "--as", "kyiv").Out, "Bern is admitted")
+	harness.WantText(t, m.Do(0, "expel", "london", "--as", "moscow").Out, "London is expelled",
+		"(kyiv, moscow) must agree again", "parley admit bern --as moscow")
+	harness.WantText(t, m.Do(0, "admit", "bern", "--as", "moscow").Out, "Bern is admitted")
 	m.Stop("london")
 	admitOslo(m, []string{"kyiv", "moscow"}, at...)
 	awaitStatus(m, "oslo", "kyiv")
