@@ -133,6 +133,23 @@ func Uncomputable(c *terms.Charter, d terms.Draft) (term string) {
 	return term
 }
 
+// Untyped returns a term of words that the draft uses as a duration or as a number, or "". Such a draft cannot be proposed.
+func Untyped(c *terms.Charter, d terms.Draft) string {
+	durations := []string{d.LastsTerm}
+	for _, l := range d.LongestOf {
+		durations = append(durations, l.Term)
+	}
+	for _, s := range d.Steps {
+		durations = append(durations, s.AfterTerm, s.WithinTerm)
+	}
+	for _, id := range durations {
+		if id != "" && TakesWords(c, id) {
+			return id
+		}
+	}
+	return Uncomputable(c, d)
+}
+
 // Meet adds the new terms of a text to a copy of an open agenda, so that the rest of a move can name them.
 func Meet(c *terms.Charter, text []terms.Setting) {
 	known := NamesIn(c)

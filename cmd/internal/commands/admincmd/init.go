@@ -51,6 +51,7 @@ func InitCommand(e *console.Env) *cli.Command {
 			if err != nil {
 				return err
 			}
+			launch.WarnOfPrivateDrafts(e, s)
 			if voters := slices.DeleteFunc(slices.Clone(s.Charter.Capitals), func(x terms.Capital) bool { return !x.VotesInRaft() }); len(voters) == 2 {
 				e.PrintErr("parley: warning: %s and %s are the only Raft voters, "+
 					"so no moves can be committed while either is down.\n"+

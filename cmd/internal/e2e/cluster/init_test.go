@@ -98,6 +98,20 @@ func TestAWorkingPlanGivesTheCharterNoTerm(t *testing.T) {
 	}
 }
 
+func TestInitWarnsOfAPrivateDraftThatCannotBeProposed(t *testing.T) {
+	t.Parallel()
+	const more = `  direct: {working: true, terms: {exile: 90d}, lasts: 90d}
+  shared: {working: true, terms: {pause: 3d}, lasts: pause}
+  counted: {working: true, terms: {troops: 500}, requires: {pledged: troops, total_at_least: 500}}
+`
+	told, _ := handedOut(t, fileWith(t, "t.yaml", talksWithALastResort+more))
+	harness.WantText(t, told, `private draft "last-resort" cannot be proposed in this cluster, which treats "banishment" as free text`,
+		`private draft "counted" cannot be proposed in this cluster, which treats "troops" as free text`)
+	if got := strings.Count(told, "cannot be proposed"); got != 2 {
+		t.Errorf("got %d warnings, want 2:\n%s", got, told)
+	}
+}
+
 func TestACharterWithTheTermOfAWorkingPlanGoesOn(t *testing.T) {
 	t.Parallel()
 	e := &console.Env{Stdout: io.Discard, Stderr: io.Discard}

@@ -472,3 +472,12 @@ func TestNodeAlone(t *testing.T) {
 	}
 	node.WaitForExit(0)
 }
+
+func TestUpWarnsOfAPrivateDraftThatCannotBeProposed(t *testing.T) {
+	t.Parallel()
+	folder := filepath.Join(t.TempDir(), "talks")
+	t.Cleanup(func() { harness.RunParley(t, 0, "down", "--data", folder) })
+	_, stderr := harness.RunParley(t, 0, "up", fileWith(t, "t.yaml", talksWithALastResort), "--data", folder, "--detach")
+	harness.WantText(t, stderr, `private draft "last-resort" cannot be proposed`)
+	harness.RunParley(t, 0, "propose", "annex", "--as", "north", "--data", folder)
+}
