@@ -33,6 +33,9 @@ func (e *Errors) Error() string {
 // error begins with this name.
 func (e *Errors) firstProblem() error {
 	p := e.Problems[0]
+	if p.Path == p.File { // the source can be a command, such as "do", that is also the key
+		p.Path = ""
+	}
 	text := strings.TrimPrefix(p.File+": "+p.summary(), ": ")
 	if p.Hint != "" {
 		text += "; " + p.Hint
@@ -46,6 +49,14 @@ func (p *Problem) summary() string {
 		return p.Text
 	}
 	return p.Path + ": " + p.Text
+}
+
+// addFixes adds alternative fixes. [Problem.String] gives each its own line. Text remains one line, for JSON and the editor.
+func (p *Problem) addFixes(fixes []string) {
+	fixes = namesOf(fixes, func(fix *string) string { return printable(*fix) })
+	p.headline = p.Text
+	p.footer = "\n    " + strings.Join(fixes, ",\n    or ")
+	p.Text += "; " + strings.Join(fixes, ", or ")
 }
 
 // String writes the problem as

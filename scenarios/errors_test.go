@@ -3,6 +3,7 @@ package scenarios
 import (
 	"errors"
 	"flag"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -204,4 +205,35 @@ func TestErrorPositions(t *testing.T) {
 // besidesWeights is for cases that share their capitals, whose weights only a few of them read.
 func besidesWeights(all []Problem) []Problem {
 	return slices.DeleteFunc(all, func(p Problem) bool { return strings.HasPrefix(p.Text, "no rule uses the weight") })
+}
+
+func TestEachFixHasItsOwnLine(t *testing.T) {
+	const file = `capitals: {north: {policy: %s}, south: {}}
+terms: {buffer: {flag: true}, truce: {flag: true}}
+procedure: {rule: unanimous, window: 5d}
+plans: {peace: {terms: {truce: true}}, wide: {terms: {buffer: true}}}
+script: [{at: 0h, propose: peace, by: south}, {at: 1h, propose: wide, by: south}]
+`
+	for policy, want := range map[string]struct{ problem, fixes, text string }{
+		"{needs: [{buffer: true}]}": {"so north will never consent to it\n",
+			"^\n    add the term to the plan,\n    or remove the need and", "consent to it; add the term to the plan, or remove the need and"},
+		"{unsure: {scores: {buffer: 1}}}": {"to mark as unsure\n", "^\n    set the points in", "to mark as unsure; set the points in"},
+	} {
+		s, err := Parse("-", fmt.Appendf(nil, file, policy))
+		var all []Problem
+		if wrong, isWrong := errors.AsType[*Errors](err); isWrong {
+			all = wrong.Problems
+		} else {
+			all = s.Warnings
+		}
+		if len(all) != 1 {
+			t.Fatalf("%s: got %v, want one problem", policy, all)
+		}
+		if got := all[0].String(); !strings.Contains(got, want.problem) || !strings.Contains(got, want.fixes) {
+			t.Errorf("%s: got %q, want %q and %q", policy, got, want.problem, want.fixes)
+		}
+		if got := all[0].Text; !strings.Contains(got, want.text) {
+			t.Errorf("%s: got the text %q, want %q", policy, got, want.text)
+		}
+	}
 }

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -33,9 +34,9 @@ func (p *parser) unsure(party *Party, capital value) {
 	policy.Unsure = Unsure{RedLines: read("red_lines", &policy.RedLines), Needs: read("needs", &policy.Needs)}
 	if x, given := v.get("walk_away"); given {
 		if _, err := ReadFlag(x.text); err != nil {
-			p.reject(x, `expected true to mark the walk-away as unsure; set its value in the capital's "walk_away" key`)
+			p.rejectWithFixes(x, "expected true to mark the walk-away as unsure", `set its value in the capital's "walk_away" key`)
 		} else if policy.Unsure.WalkAway = p.bool(x); policy.Unsure.WalkAway && !capital.has("walk_away") {
-			p.reject(x.atKey(), `%s has no "walk_away" to mark as unsure; add one, or remove this key`, party.Capital)
+			p.rejectWithFixes(x.atKey(), party.Capital+` has no "walk_away" to mark as unsure`, "add one", "remove this key")
 		}
 	}
 	if x, given := v.get("scores"); given {
@@ -48,15 +49,16 @@ func (p *parser) unsureScores(party *Party, v value) []string {
 	scored := slices.Compact(namesOf(party.Scores, func(s *Score) string { return s.Term }))
 	switch {
 	case v.kind == mapping:
-		p.reject(v, `expected true or a list of terms to mark as unsure; set the points in the capital's "scores" key`)
+		p.rejectWithFixes(v, "expected true or a list of terms to mark as unsure", `set the points in the capital's "scores" key`)
 	case len(scored) == 0 && len(p.problems) == 0:
-		p.reject(v.atKey(), `%s has no "scores" to mark as unsure; add them, or remove this key`, party.Capital)
+		p.rejectWithFixes(v.atKey(), party.Capital+` has no "scores" to mark as unsure`, "add them", "remove this key")
 	case (v.is("true") || v.is("yes")) && p.scenario.Charter.Term(v.text) == nil:
 		return scored
 	}
 	ids := p.termIDs(v)
 	if i := slices.IndexFunc(ids, func(id string) bool { return !slices.Contains(scored, id) }); i >= 0 && len(p.problems) == 0 {
-		p.reject(v, `%s has no points for %q; add them under "scores", or remove the term from this list`, party.Capital, ids[i])
+		p.rejectWithFixes(v, fmt.Sprintf("%s has no points for %q", party.Capital, ids[i]),
+			`add them under "scores"`, "remove the term from this list")
 	}
 	return ids
 }

@@ -139,6 +139,15 @@ func (p *reader) reject(v value, format string, args ...any) {
 	p.problem(v.pos, v.path, "", format, args...)
 }
 
+// rejectWithFixes is like [reader.reject]. Each of the fixes solves the problem.
+func (p *reader) rejectWithFixes(v value, problem string, fixes ...string) {
+	before := len(p.problems)
+	p.reject(v, "%s", problem)
+	if len(p.problems) > before {
+		p.problems[before].addFixes(fixes)
+	}
+}
+
 // rejectUnknown reports a word that is not one of the known names. The parameter "what" is the kind
 // of name that belongs here, such as "capital".
 func (p *parser) rejectUnknown(v value, what string, known []string) {
@@ -157,5 +166,14 @@ func (p *parser) rejectUnknown(v value, what string, known []string) {
 func (p *reader) warn(v value, format string, args ...any) {
 	if len(p.warnings) < maxProblems {
 		p.warnings = append(p.warnings, p.newProblem(v.pos, v.path, "", fmt.Sprintf(format, args...)))
+	}
+}
+
+// warnWithFixes is like [reader.warn]. Each of the fixes removes the warning.
+func (p *reader) warnWithFixes(v value, problem string, fixes ...string) {
+	before := len(p.warnings)
+	p.warn(v, "%s", problem)
+	if len(p.warnings) > before {
+		p.warnings[before].addFixes(fixes)
 	}
 }

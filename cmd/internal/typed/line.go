@@ -69,13 +69,13 @@ func checkFlags(c *cli.Context) error {
 	}
 	switch verb := terms.Verb(c.Command.Name); {
 	case verb == terms.VerbAmend && !c.IsSet("set") && !c.IsSet("drop"):
-		return errors.New("no changes specified; use --set TERM=VALUE or --drop TERM")
+		return errors.New("no changes specified\nUse --set TERM=VALUE or --drop TERM")
 	case !utf8.ValidString(Subject(c) + c.String("saying") + c.String("title")):
-		return errors.New("the text is not valid UTF-8; check your terminal's encoding")
+		return errors.New("the text is not valid UTF-8\nCheck your terminal's encoding")
 	case verb == terms.VerbSay && isBlank(Subject(c)+c.String("saying")):
-		return errors.New(`the statement is empty; add some text, such as "We need more time"`)
+		return errors.New("the statement is empty\n" + `Add some text, such as "We need more time"`)
 	case verb != terms.VerbSay && verb != terms.VerbReport && c.NArg() > 0 && isBlank(Subject(c)):
-		return errors.New("the argument is empty; specify what the move applies to, such as a plan id")
+		return errors.New("the argument is empty\nSpecify what the move applies to, such as a plan id")
 	}
 	return nil
 }
