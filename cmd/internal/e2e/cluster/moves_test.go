@@ -70,6 +70,21 @@ func TestAPlanIsNegotiatedFromTheCommandLine(t *testing.T) {
 	m.Do(1, "plan", "nothing")
 }
 
+func TestErrorsOfDo(t *testing.T) {
+	t.Parallel()
+	m := harness.StartCluster(t)
+	m.Do(0, "propose", "exchange", "--as", "london")
+	for word, want := range map[string]string{
+		"Prisoners": `parley: do: obligation "prisoners" belongs to plan "exchange", which has not been adopted` + "\n",
+		"hostages":  `parley: do: unknown obligation "hostages"`,
+		" ":         "parley: do: the argument is empty\nSpecify what the move applies to",
+	} {
+		if got := m.Do(2, "do", word, "--as", "kyiv").Stderr; !strings.HasPrefix(got, want) {
+			t.Errorf("parley do %q: got %q, want it to begin with %q", word, got, want)
+		}
+	}
+}
+
 func TestAnAgreementIsCarriedOutFromTheCommandLine(t *testing.T) {
 	t.Parallel()
 	m := harness.StartCluster(t)
