@@ -60,6 +60,7 @@ func (p *linter) lint(f value) {
 	p.lintConditionalConsents(f.at("script").asList())
 	p.lintNeeds(f)
 	p.lintAccepts(f)
+	p.lintOnlyNotes(f)
 	p.lintScript(f.at("script").asList())
 	p.lintExpectations(f.at("expect").asList())
 	p.lintVetoed(f)

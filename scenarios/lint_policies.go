@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"fmt"
 	"math/big"
 	"slices"
 
@@ -32,10 +33,10 @@ func (p *linter) lintNeeds(f value) {
 					return t.Op != terms.OpSet && !t.Holds(nil) && !sets(p.settings[plan.ID], t.Term)
 				})
 				if k >= 0 {
-					p.warn(v, "%s needs %q, but plan %q never sets that term, so %[1]s will never consent to it; "+
-						"add the term to the plan, "+
-						`or remove the need and list the values %[1]s refuses under "red_lines"`,
+					problem := fmt.Sprintf("%s needs %q, but plan %q never sets that term, so %[1]s will never consent to it",
 						party.Capital, party.Policy.Needs[j][k].Term, plan.ID)
+					p.warnWithFixes(v, problem, "add the term to the plan",
+						fmt.Sprintf(`remove the need and list the values %s refuses under "red_lines"`, party.Capital))
 				}
 			}
 		}
@@ -129,6 +130,26 @@ func (p *linter) lintAccepts(f value) {
 				}
 			}
 		}
+	}
+}
+
+// lintOnlyNotes warns if a policy only records what the author knows. Like any policy, it makes its capital vote.
+func (p *linter) lintOnlyNotes(f value) {
+	voteKeys := slices.DeleteFunc(slices.Clone(keysOf["policy"]), func(key string) bool { return key == "accepts" || key == "unsure" })
+	for _, party := range p.scenario.Parties {
+		v, policy := f.at("capitals", party.Capital, "policy"), party.Policy
+		hasOnlyNotes := (v.has("accepts") || v.has("unsure")) && !slices.ContainsFunc(voteKeys, v.has)
+		if policy == nil || !hasOnlyNotes || p.scenario.Charter.Capital(party.Capital).Role == terms.Observer {
+			continue
+		}
+		canRefuse := len(policy.RedLines)+len(policy.Needs)+len(party.Scores) > 0 // unsure limits count in a run
+		if canRefuse || policy.AcceptsAll {
+			continue
+		}
+		p.warnWithFixes(v.atKey(), party.Capital+` will consent to any plan, even with values that are not under "accepts"`,
+			`list the values that it refuses under "red_lines"`,
+			`add "otherwise: silence" if only the script should vote for it`,
+			`add "otherwise: consent" if it should consent`)
 	}
 }
 

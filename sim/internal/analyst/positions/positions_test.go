@@ -135,3 +135,14 @@ func TestAnyTitle(t *testing.T) {
 		t.Errorf("got %+v", s.Charter.Terms)
 	}
 }
+
+func TestAPartyThatOnlyAcceptsGetsNoWarning(t *testing.T) {
+	sheet, err := sheetOf("Article,Value,North,South\nMonitors,UN,accepts,accepts\n,OSCE,,refuses\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	src, _ := sheet.Scenario("s")
+	if parse(t, src); strings.Count(src, "otherwise: consent") != 1 {
+		t.Errorf("want \"otherwise: consent\" for North alone, got:\n%s", src)
+	}
+}

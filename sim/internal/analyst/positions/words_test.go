@@ -14,7 +14,7 @@ func TestWords(t *testing.T) {
 	for _, c := range [][3]string{
 		{value, "North: policy: red_lines: - {aid: now}\n", "refuse|refuses|refused|red line|red-line|redline|rejects|rejected|veto|vetoed|unacceptable|against|no"},
 		{value, "North: policy: needs: - {aid: now}\n", "need|needs|needed|must|must have|must-have|requires|required"},
-		{value, "North: policy: accepts: - {aid: now}\n", "accept|accepted|acceptable|can accept|would accept|ok|okay|prefers|preferred|for"},
+		{value, "North: policy: accepts: - {aid: now} otherwise: consent\n", "accept|accepted|acceptable|can accept|would accept|ok|okay|prefers|preferred|for"},
 		{value, "North: policy: unsure: red_lines: - {aid: now}\n", "refuses?|refuses (?)|refuses؟"},
 		{value, "nothing is recorded: C2.", "?|??|n/a|NA|n.a.|TBD|tbc|unknown|unclear|not known|no view|no stated position|flexible|undecided|not mentioned|neutral"},
 		{value, "North = silent party", "-|–|—"},

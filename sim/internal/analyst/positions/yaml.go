@@ -102,7 +102,7 @@ func (s *Sheet) writeParty(line func(string, ...any), p *Party) {
 		line("    refers: {%s} # its redacted copy leaves these rows out", words)
 	}
 	var policy strings.Builder
-	under := ""
+	under, hasLimits := "", false
 	for _, list := range Lists {
 		var items []string
 		for _, a := range s.Articles {
@@ -111,12 +111,16 @@ func (s *Sheet) writeParty(line func(string, ...any), p *Party) {
 		if items == nil {
 			continue
 		}
+		hasLimits = hasLimits || list.Key != "accepts"
 		if list.Unsure && under == "" {
 			policy.WriteString("\n      unsure:")
 			under = "  "
 		}
 		item := "\n        " + under + "- "
 		policy.WriteString("\n      " + under + list.Key + ":" + item + strings.Join(items, item))
+	}
+	if policy.Len() > 0 && !hasLimits && len(scores) == 0 { // parley check warns if "accepts" stands alone
+		policy.WriteString("\n      otherwise: consent")
 	}
 	line("    policy:%s", cmp.Or(policy.String(), " {}")) // not the word consent, which says that every value suits
 }
