@@ -216,7 +216,8 @@ script: [{at: 0h, propose: peace, by: south}, {at: 1h, propose: wide, by: south}
 `
 	for policy, want := range map[string]struct{ problem, fixes, text string }{
 		"{needs: [{buffer: true}]}": {"so north will never consent to it\n",
-			"^\n    add the term to the plan,\n    or remove the need and", "consent to it; add the term to the plan, or remove the need and"},
+			"^\n    add the term to the plan,\n    or remove the need and",
+			"consent to it; add the term to the plan, or remove the need and"},
 		"{unsure: {scores: {buffer: 1}}}": {"to mark as unsure\n", "^\n    set the points in", "to mark as unsure; set the points in"},
 	} {
 		s, err := Parse("-", fmt.Appendf(nil, file, policy))

@@ -479,5 +479,6 @@ func TestUpWarnsOfAPrivateDraftThatCannotBeProposed(t *testing.T) {
 	t.Cleanup(func() { harness.RunParley(t, 0, "down", "--data", folder) })
 	_, stderr := harness.RunParley(t, 0, "up", fileWith(t, "t.yaml", talksWithALastResort), "--data", folder, "--detach")
 	harness.WantText(t, stderr, `private draft "last-resort" cannot be proposed`)
+	harness.RunParley(t, 1, "propose", "last-resort", "--as", "north", "--data", folder)
 	harness.RunParley(t, 0, "propose", "annex", "--as", "north", "--data", folder)
 }
