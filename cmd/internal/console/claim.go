@@ -1,7 +1,6 @@
 package console
 
 import (
-	"bytes"
 	"io"
 	"os"
 	"path/filepath"
@@ -108,16 +107,13 @@ func checkOutput(name string, kind Kind, inputs []string) error {
 	return nil
 }
 
-// keepIfChanged keeps a copy of a reserved file before different bytes replace it for the first time.
-func (e *Env) keepIfChanged(name string, content []byte) error {
+// keepBeforeReplacing keeps a copy of a reserved file before different bytes replace it for the first time.
+func (e *Env) keepBeforeReplacing(name string) error {
 	o := e.outputAt(name)
 	if o == nil || o.isReplaced || IsStream(name) {
 		return nil
 	}
 	if needsCopy(name, o.kind) {
-		if old, err := os.ReadFile(name); err == nil && bytes.Equal(old, content) {
-			return nil
-		}
 		if err := e.keepCopy(name); err != nil {
 			return err
 		}

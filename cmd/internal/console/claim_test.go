@@ -4,6 +4,7 @@ package console
 
 import (
 	"io"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"strings"
@@ -119,4 +120,37 @@ func TestSettingsFollowALink(t *testing.T) {
 	must(t, os.Symlink("real", "link"))
 	must(t, WriteSettings("link", []byte("{}")))
 	wantFiles(t, "real", 1)
+}
+
+// A limit on the size of files stands for a full disk.
+func TestUnchangedOutputSurvivesAFullDisk(t *testing.T) {
+	copies := isolate(t)
+	var usual syscall.Rlimit
+	must(t, syscall.Getrlimit(syscall.RLIMIT_FSIZE, &usual))
+	longAgo := time.Unix(1e9, 0)
+	for seed := range uint64(20) {
+		r := rand.New(rand.NewPCG(seed, 0))
+		content := strings.Repeat("a briefing\n", 200_000+r.IntN(1000))
+		must(t, os.WriteFile("out", []byte(content), 0o644))
+		must(t, os.Chtimes("out", longAgo, longAgo))
+		e := &Env{Stderr: io.Discard}
+		must(t, e.Reserve("out", Kind(r.IntN(int(Backup)))))
+
+		// The limit leaves room for the log that go test keeps of the files that a test opens.
+		must(t, syscall.Setrlimit(syscall.RLIMIT_FSIZE, &syscall.Rlimit{Cur: 1 << 20, Max: usual.Max}))
+		writeErr := e.WriteBytes("out", []byte(content))
+		must(t, syscall.Setrlimit(syscall.RLIMIT_FSIZE, &usual))
+
+		left, err := os.ReadFile("out")
+		must(t, err)
+		if writeErr != nil || string(left) != content {
+			t.Fatalf("seed %d: %d of %d bytes are left (error: %v)", seed, len(left), len(content), writeErr)
+		}
+		info, err := os.Stat("out")
+		must(t, err)
+		if !info.ModTime().After(longAgo) {
+			t.Fatalf("seed %d: the modification time was not renewed", seed)
+		}
+	}
+	wantFiles(t, copies+"/*", 0)
 }

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"time"
 
 	"github.com/parley-sim/parley/node/identity"
 )
@@ -28,22 +29,47 @@ func (e *Env) WriteFile(name string, write func(io.Writer) error) error {
 // WriteBytes writes a file that [Env.Reserve] has accepted. It writes in place, since renaming would break hard
 // links, bind mounts and open descriptors. If the name is empty, it does nothing.
 func (e *Env) WriteBytes(name string, content []byte) error {
-	if name == "" {
+	var err error
+	switch stream := e.OwnStream(name); {
+	case name == "":
 		return nil
-	}
-	err := e.keepIfChanged(name, content)
-	if err != nil {
-		return err
-	}
-	if stream := e.OwnStream(name); stream != nil {
+	case stream != nil:
 		_, err = stream.Write(content)
-	} else {
+	case alreadyHas(name, content): // it gets no copy, so a failed write would lose it
+		err = touch(name, content)
+	default:
+		if err := e.keepBeforeReplacing(name); err != nil {
+			return err
+		}
 		err = os.WriteFile(name, content, 0o666)
 	}
 	if err != nil {
 		return Usagef("cannot write %s: %v", name, err)
 	}
 	return nil
+}
+
+// alreadyHas reports whether a regular file has exactly this content.
+func alreadyHas(name string, content []byte) bool {
+	if !hasContent(name) {
+		return false
+	}
+	old, err := os.ReadFile(name)
+	return err == nil && bytes.Equal(old, content)
+}
+
+// touch renews the modification time of a file that is not empty, so that tools such as make see the rerun.
+func touch(name string, content []byte) error {
+	if os.Chtimes(name, time.Time{}, time.Now()) == nil {
+		return nil
+	}
+	// Only the owner may set the time. Others renew it by writing the first byte over itself.
+	f, err := os.OpenFile(name, os.O_WRONLY, 0)
+	if err != nil {
+		return err
+	}
+	_, err = f.Write(content[:1])
+	return errors.Join(err, f.Close())
 }
 
 // CreateNew creates a file that must not exist yet.
