@@ -308,7 +308,8 @@ script:
 
 // An amendment that races only with a crash has lost to nobody. The votes for it must not count for another text.
 func TestVotesWaitForAnAmendmentThatACrashInterrupts(t *testing.T) {
-	r := playText(t, `format: 2
+	for _, day := range []string{"day 2", "day 3"} {
+		r := playText(t, `format: 2
 capitals: [a, b, c]
 procedure: {members: [a, c], rule: unanimous, window: 5d}
 plans: {truce: {terms: {buffer: 20 km}}}
@@ -316,10 +317,11 @@ script:
   - {at: day 1, propose: truce, by: b}
   - {at: day 2, amend: truce, set: {buffer: 10 km}, by: c, settle: false}
   - {at: day 2, crash: c, for: 2d}
-  - {at: day 3, amend: truce, version: 1, set: {buffer: 30 km}, by: b}
+  - {at: `+day+`, amend: truce, version: 1, set: {buffer: 30 km}, by: b}
   - {at: day 5, consent: truce, by: [a, c]}
 `)
-	if got := r.Plans[0].Outcome; got != terms.Lapsed {
-		t.Errorf("the plan is %s, although nobody has consented to 30 km", got)
+		if got := r.Plans[0].Outcome; got != terms.Lapsed {
+			t.Errorf("with the amendment on %s, the plan is %s, although nobody has consented to 30 km", day, got)
+		}
 	}
 }
