@@ -66,6 +66,8 @@ type dealCounter struct {
 	frontier frontier  // finds the deals that no other deal dominates: see row.dominates
 	openings openings  // finds the deals that break the fewest conditions
 	accepted dealGroup // the deals that all capitals accept
+
+	hasFull, acceptsFull bool // some deal settles all terms; all capitals accept such a deal
 }
 
 // add counts all deals that d stands for: see deal. If d respects the red lines and needs of all
@@ -78,8 +80,10 @@ func (c *dealCounter) add(d *deal) {
 	}
 	n.Add(&n.Int, &d.count)
 	c.openings.add(c.model, d)
+	c.hasFull = c.hasFull || !d.leavesOut
 	if c.model.accepted(d) {
 		c.accepted.add(d)
+		c.acceptsFull = c.acceptsFull || !d.leavesOut
 	}
 	if d.broken.meets(c.model.limits) {
 		return
@@ -110,6 +114,7 @@ func (c *dealCounter) setCounts(r *Result) {
 			r.PassingIfConsent = ifOthersConsent
 		}
 	}
+	r.refusesEveryFullDeal = c.hasFull && !c.acceptsFull
 	r.Accepted, r.Counts.Accepted = m.listDeals(&c.accepted)
 	for _, index := range c.accepted.indexes[:min(len(c.accepted.indexes), maxAccepted+1)] {
 		r.acceptedRows = append(r.acceptedRows, m.dealsWith(index, 1)...)

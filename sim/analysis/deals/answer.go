@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
 	"github.com/parley-sim/parley/sim/report/chart"
 	prose "github.com/parley-sim/parley/sim/report/text"
 )
@@ -19,6 +20,8 @@ func Answer(z *Zone, r *Result) []chart.Section {
 		return nil
 	case z.isDeadlocked(r):
 		blocks = append(blocks, chart.Para{Look: chart.Unsure, Text: z.deadlock})
+	case r != nil && r.Unanimous.Sign() > 0 && r.refusesEveryFullDeal:
+		blocks = append(blocks, chart.Para{Look: chart.Unsure, Text: briefing.Deadlock(&r.m.scenario.Charter, nil)})
 	case r != nil && r.Unanimous.Sign() > 0:
 		blocks = append(blocks, chart.Para{Look: chart.Good, Text: fmt.Sprintf("Yes. Accepted by %s: %s of %s.", r.judges(), prose.Number(&r.Unanimous.Int), dealsText(r.Space))})
 	case r != nil && r.m.partial:

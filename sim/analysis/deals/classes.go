@@ -46,6 +46,7 @@ func (m *model) classify(a *axis) {
 		if !there {
 			k = len(a.classes)
 			known[key] = k
+			c.leavesOut = a.text(s) == nil // that span is the last one, so no value can join its class
 			a.classes = append(a.classes, c)
 		}
 		class := &a.classes[k]

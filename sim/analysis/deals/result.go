@@ -57,6 +57,8 @@ type Result struct {
 	plot         *chart.Scatter // what deals are worth to two capitals; nil if there are fewer than two score sheets
 	acceptedRows []Deal         // the first deals of Accepted, one for each combination of value classes: see deal
 	scoresRefuse bool           // some deal is refused only because it is worth too few points
+
+	refusesEveryFullDeal bool // there are deals that settle all terms, and each is refused
 }
 
 // Count is a number of deals. In JSON, a count above 2^53 is a string, since many readers of JSON

@@ -33,6 +33,7 @@ type valueClass struct {
 	holds     set            // the set of conditions whose tests of this term hold
 	ifHolds   set            // the set of links whose tests of this term under "if" hold
 	thenHolds set            // the set of links whose tests of this term under "then" hold
+	leavesOut bool           // the class has no value, and only stands for leaving the term out
 }
 
 // span is a range of the values of an [axis]: span{2, 5} has those with the numbers 2, 3 and 4.

@@ -19,6 +19,7 @@ type deal struct {
 	ifHolds   set            // the set of links whose tests under "if" hold
 	thenHolds set            // the set of links whose tests under "then" hold
 	broken    set            // the set of conditions that the deal breaks
+	leavesOut bool           // each of these deals leaves out a term
 }
 
 // extend sets d to a copy of base with one more term. The axis a says which term this is, and the
@@ -29,6 +30,7 @@ func (d *deal) extend(base *deal, a *axis, k int) {
 	d.holds.intersect(base.holds, c.holds)
 	d.ifHolds.intersect(base.ifHolds, c.ifHolds)
 	d.thenHolds.intersect(base.thenHolds, c.thenHolds)
+	d.leavesOut = base.leavesOut || c.leavesOut
 	d.count.Mul(&base.count, c.size)
 	for j, p := range c.points {
 		d.scores[j] = base.scores[j] + p

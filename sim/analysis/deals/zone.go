@@ -85,7 +85,8 @@ func limitsOf(s *scenarios.Scenario, votes func(capital string) bool) []Limit {
 // FindZone returns the zone of possible agreement. It uses the red lines and needs of the capitals
 // that have a vote (see hasVote), and returns nil if these capitals have neither.
 func FindZone(s *scenarios.Scenario, o Options) (*Zone, error) {
-	limits := limitsOf(s, func(id string) bool { return hasVote(s, o, id) })
+	votes := func(id string) bool { return hasVote(s, o, id) }
+	limits := limitsOf(s, votes)
 	if !slices.ContainsFunc(limits, func(l Limit) bool { return l.Kind != "link" }) {
 		return nil, nil
 	}
@@ -120,7 +121,7 @@ func FindZone(s *scenarios.Scenario, o Options) (*Zone, error) {
 			leftOut = append(leftOut, t.ID)
 		}
 	}
-	if leftOut != nil {
+	if leftOut != nil || feasible.RefuseEveryFullText(s, votes) {
 		z.deadlock = report.Clean(briefing.Deadlock(&s.Charter, leftOut))
 	}
 	if z.Exact = clauses.Exact(); !combine || !z.Exact {

@@ -9,12 +9,16 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// Deadlock returns the headline for talks in which every deal must leave out some terms.
+// Deadlock returns the headline for talks in which every deal must leave out a term. The ids are those of the terms
+// of which every value is refused. There are none if only combinations of values, or their points, are refused.
 func Deadlock(c *terms.Charter, ids []string) string {
 	return "A deal is possible only by leaving out " + allRefused(c, ids)
 }
 
 func allRefused(c *terms.Charter, ids []string) string {
+	if len(ids) == 0 {
+		return "a term, because every deal that settles all terms is refused by some party."
+	}
 	return standing.Articles(c, ids) + ", on which the parties refuse every value."
 }
 
@@ -29,7 +33,8 @@ func (q *question) noteDeadlock(p *feasible.Prospect) {
 			ids = append(ids, term.ID)
 		}
 	}
-	if ids == nil {
+	isAtIssue := func(term string) bool { return !q.isOtherMatter(term) }
+	if ids == nil && !p.MustLeaveOutATerm(isAtIssue) {
 		return
 	}
 	if q.gist.kind == dealExists || q.gist.kind == dealIsNear {

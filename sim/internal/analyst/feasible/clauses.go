@@ -78,3 +78,33 @@ func (c *Clauses) Zone(some []int) (has func(term string, v *terms.Value) bool, 
 		return !matters || slices.Contains(options[v], s.vars[v].optionOf(value))
 	}, !slices.ContainsFunc(some, func(k int) bool { return s.clauses[k].canBreak(options) })
 }
+
+// RefuseEveryFullText reports whether each text that sets all terms breaks a red line, a need or a walk-away of a
+// capital that counts. It is false if the links allow no such text, or if the search was cut.
+func RefuseEveryFullText(s *scenarios.Scenario, counts func(capital string) bool) bool {
+	return newModel(s, withWalkAways(s)).refuseEveryFullText(counts, func(string) bool { return true })
+}
+
+func (m *model) refuseEveryFullText(counts, mustSet func(id string) bool) bool {
+	var links, all []int
+	for k := range m.clauses {
+		if c := &m.clauses[k]; c.Kind == Link {
+			links, all = append(links, k), append(all, k)
+		} else if counts(c.Capital) {
+			all = append(all, k)
+		}
+	}
+	c := &Clauses{m.fullSearch(nil, m.optionsOf(nil), mustSet)}
+	return c.CanKeep(links...) && !c.CanKeep(all...)
+}
+
+// fullSearch returns a search for any text that sets some terms.
+func (m *model) fullSearch(vote *Vote, start []int, mustSet func(term string) bool) *search {
+	s := m.newSearch(vote, start, 0, true, &effort{left: searchSteps})
+	for v := range m.vars {
+		if x := &m.vars[v]; mustSet(x.ID) {
+			s.costs[v][x.absent()] = never
+		}
+	}
+	return s
+}

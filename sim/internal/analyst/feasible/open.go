@@ -60,6 +60,22 @@ func (p *Prospect) IsDeadlocked(term string) bool {
 	return true
 }
 
+// MustLeaveOutATerm reports whether a text can pass only by leaving out one of the terms that count, because each text
+// with all of them is refused by parties that cannot be outvoted. It is false if a search was cut.
+func (p *Prospect) MustLeaveOutATerm(counts func(term string) bool) bool {
+	m := p.spaces[0].model
+	isLeftOut := func(x variable) bool { return counts(x.ID) && ValueIn(p.Nearest.Text, x.ID) == nil }
+	if !p.CanPass || !slices.ContainsFunc(m.vars, isLeftOut) {
+		return false
+	}
+	hasVote := func(capital string) bool { return slices.Contains(p.Parties, capital) }
+	mayPass := func(sp *space) bool {
+		s := sp.fullSearch(sp.vote, sp.starts[0], counts)
+		return s.run(s.root()) != nil || s.cut
+	}
+	return m.refuseEveryFullText(hasVote, counts) && !slices.ContainsFunc(p.spaces, mayPass)
+}
+
 // AnyDeal returns the deals for one draft that nobody wrote, as if all were as near: each article with
 // its open values. It is nil if an article has none, since somebody is outvoted on each.
 func (p *Prospect) AnyDeal() *Deal {
