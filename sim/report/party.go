@@ -39,7 +39,7 @@ func (r *Run) For(capital string) (*Run, error) {
 		version.Scenario, version.Err = r.Scenario.For(capital), errors.New("the run produced no result")
 		table.Cut(version.Scenario)
 		version.position = new(table.Position())
-		version.sender = &senderFacts{notices: table.Notices()}
+		version.sender = &senderFacts{table: table}
 		return version, nil
 	}
 	var proposed []string
@@ -61,8 +61,8 @@ func (r *Run) For(capital string) (*Run, error) {
 		return nil, err
 	}
 	version.Report, version.position = t.report, new(table.Position())
-	version.sender = &senderFacts{notices: table.Notices(), simulated: withPolicy(r.Report.Scenario)}
-	return version, nil
+	version.sender = &senderFacts{table: table, simulated: withPolicy(r.Report.Scenario)}
+	return version.withPlanIDs(table.NeutralPlanIDs()), nil
 }
 
 // unsignedState returns a state for moves that were changed, and so have no signatures.

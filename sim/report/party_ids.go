@@ -8,7 +8,6 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/analyst/tabled"
 	"github.com/parley-sim/parley/sim/report/internal/rename"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -69,6 +68,29 @@ func (r *Run) renamed(table rename.Table) *Run {
 	return &version
 }
 
+// withPlanIDs returns a version in which some plans have new ids.
+func (r *Run) withPlanIDs(newIDs map[string]string) *Run {
+	if len(newIDs) == 0 {
+		return r
+	}
+	table := rename.Table{}
+	for old, id := range newIDs {
+		table[rename.ID{Kind: rename.Plan, Name: old}] = id
+	}
+	return r.renamed(table)
+}
+
+// isNeutral reports whether an id of a version only stands in for a term or a value that it does not name.
+func (r *Run) isNeutral(id rename.ID) bool {
+	switch id.Kind {
+	case rename.Term:
+		return r.sender.table.IsNeutral(id.Name, "")
+	case rename.Option:
+		return r.sender.table.IsNeutral(id.Term, id.Name)
+	}
+	return false
+}
+
 // replayRenamed applies the renamed moves again, because the rules quote ids in the sentences of their results.
 func replayRenamed(old *sim.Report, table rename.Table) *sim.Report {
 	r := *old
@@ -120,7 +142,7 @@ func SenderIDs(version *Run) string {
 		title := cmp.Or(shown[id], inFile[id])
 		isTitle := shown[id] != "" && strings.EqualFold(scenarios.IDFrom(title), id.Name)
 		isUnquoted := id.Kind == rename.Procedure && !hasRefusals // only a refusal names a procedure
-		if !shown.Hides(id) || isTitle || isUnquoted || tabled.IsNeutral(id.Name, title) {
+		if !shown.Hides(id) || isTitle || isUnquoted || version.isNeutral(id) {
 			continue
 		}
 		line := "\n  " + string(id.Kind) + only(title != "", " "+text.Quoted(title)) + ": " + text.OneLine(id.Name)

@@ -23,8 +23,8 @@ type Outgoing struct {
 
 // senderFacts has what the sender must know and the copy must not contain.
 type senderFacts struct {
-	notices   []string
-	simulated []string // the capitals that a policy or a program has played
+	table     *tabled.Table // it has made the copy
+	simulated []string      // the capitals that a policy or a program has played
 }
 
 func withPolicy(played *scenarios.Scenario) (capitals []string) {
@@ -72,7 +72,7 @@ func OutgoingOf(version *Run) Outgoing {
 	cells := version.cellsOfOthers(w, moves)
 	for _, x := range s.Charter.Terms {
 		row := text.OneLine(x.Name())
-		if !tabled.IsNeutral(x.ID, x.Title) {
+		if !version.sender.table.IsNeutral(x.ID, "") {
 			rows = append(rows, row)
 		}
 		for _, c := range cells[x.ID] {
@@ -83,9 +83,9 @@ func OutgoingOf(version *Run) Outgoing {
 				plain = append(plain, line)
 			}
 		}
-		addUnlisted(&texts, s, &x, listOf(cells[x.ID], func(c outgoingCell) string { return c.words }))
+		version.addUnlisted(&texts, &x, listOf(cells[x.ID], func(c outgoingCell) string { return c.words }))
 	}
-	notes := slices.Concat(version.computedVotes(w, moves, computed), version.sender.notices)
+	notes := slices.Concat(version.computedVotes(w, moves, computed), version.sender.table.Notices())
 	return Outgoing{Texts: texts, Rows: rows, Words: append(bracketed, plain...), Notes: notes}
 }
 
@@ -143,7 +143,8 @@ func (r *Run) cellsOfOthers(w Words, moves []terms.Move) map[string][]outgoingCe
 	for _, m := range moves {
 		for _, x := range tabled.ValuesIn(m) {
 			label := w.Value(x.Term, x.Value)
-			if m.Capital == r.party || tabled.IsNeutral(x.Value.Choice, label) {
+			isNeutral := x.Value.Kind == terms.KindChoice && r.sender.table.IsNeutral(x.Term, x.Value.Choice)
+			if m.Capital == r.party || isNeutral {
 				continue
 			}
 			add(x.Term, label, m.Capital)
@@ -156,11 +157,11 @@ func (r *Run) cellsOfOthers(w Words, moves []terms.Move) map[string][]outgoingCe
 }
 
 // addUnlisted adds the options, unit and wordings of a term that are not listed yet, such as the reader's own.
-func addUnlisted(texts *tabled.Texts, s *scenarios.Scenario, x *terms.Term, listed []string) {
+func (r *Run) addUnlisted(texts *tabled.Texts, x *terms.Term, listed []string) {
 	var labels []string
 	for _, option := range x.Options {
 		label := text.OneLine(x.Label(terms.Choice(option)))
-		if !tabled.IsNeutral(option, label) && !slices.Contains(listed, label) {
+		if !r.sender.table.IsNeutral(x.ID, option) && !slices.Contains(listed, label) {
 			labels = append(labels, label)
 		}
 	}
@@ -169,7 +170,7 @@ func addUnlisted(texts *tabled.Texts, s *scenarios.Scenario, x *terms.Term, list
 	if !slices.ContainsFunc(listed, func(words string) bool { return strings.HasSuffix(words, x.Unit) }) {
 		texts.Add("Unit of "+name, x.Unit)
 	}
-	for _, wording := range s.Wordings {
+	for _, wording := range r.Scenario.Wordings {
 		if wording.Test.Term == x.ID && !slices.Contains(listed, text.OneLine(wording.Text)) {
 			texts.Add("Wording", wording.Text)
 		}

@@ -206,3 +206,59 @@ func TestVersionHasNoRemarkThatWasCut(t *testing.T) {
 	first := imported(t, fmt.Sprintf(sheet, " zzq", " [zzq weekly will do]"), "")
 	wantNoSecret(t, imported(t, fmt.Sprintf(sheet, "", ""), first), "Monthly")
 }
+
+func TestVersionHasNoTitleThatMentionsALimit(t *testing.T) {
+	const file = `format: 2
+capitals: {north: {%s}, south: {policy: consent}, isle: {}}
+terms:
+  zone: {title: "%s", choice: {wide: 30 km, narrow: 10 km}}
+  water: {title: Water sources, choice: {shared: Shared, split: Split}}
+procedure: {rule: unanimous, members: [north, south], window: 5d}
+plans:
+  %s: {title: "%s", terms: {zone: wide, water: shared}}
+  aid: {title: Relief, terms: {water: shared}, requires: [{plan: %[3]s, is: adopted}]}
+script:
+  - {at: day 1, propose: %[3]s, by: isle}
+  - {at: day 2, propose: aid, by: isle}
+`
+	words := []string{"North's red line", "red-line", "Fallback", "bottom line", "walk-away", "BATNA"}
+	places := []string{"%s (%s: zzq)", "%s, whose %s is zzq", "%s - %s zzq"}
+	policies := []string{
+		"policy: {red_lines: [{water: split}]}",
+		"policy: {red_lines: [{water: split}, {zone: narrow}]}",
+		"policy: {needs: [{water: shared}, {zone: narrow}]}",
+		"scores: {water: {shared: 1}, zone: {wide: 2}}",
+	}
+	for seed := range depth.Cases(20) {
+		r := rand.New(rand.NewPCG(uint64(seed), 0))
+		withRemark := func(title string) string {
+			return fmt.Sprintf(places[r.IntN(len(places))], title, words[r.IntN(len(words))])
+		}
+		term, plan, id := "Zone", "Truce", "truce"
+		if seed%3 != 0 {
+			term = withRemark(term)
+		}
+		if seed%3 != 1 {
+			plan, id = withRemark(plan), "truce-zzq"
+		}
+		wantNoSecret(t, fmt.Sprintf(file, policies[r.IntN(len(policies))], term, id, plan), "Water sources")
+	}
+}
+
+// A user's term can have the id and the title of a placeholder.
+func TestSenderSeesATermThatLooksLikeAPlaceholder(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south]
+terms: {zzq-1: {title: Zzq article 1, choice: {zzq-2: Zzq value 2, far: Far}}}
+procedure: {rule: unanimous, window: 5d}
+plans: {truce: {terms: {zzq-1: zzq-2}}}
+script: [{at: day 1, propose: truce, by: north}]
+`
+	version, err := play(t, parse(t, file)).For("south")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if listed := report.OutgoingOf(version); len(listed.Rows) != 1 || len(listed.Words) != 1 {
+		t.Errorf("the lists lack the term or its value:\n%s", listed)
+	}
+}

@@ -43,7 +43,10 @@ func TestEveryRemarkIsWithheldOrListed(t *testing.T) {
 					return oneOf(r, "north", "south")
 				}
 				remark := oneOf(r, "fallback", "bottom line", "perhaps", "perhaps")
-				isPrivate["zzq"+place] = remark != "perhaps" && !slices.Contains([]string{"title", "term", "plan"}, place)
+				if place == "term" { // a limit in its title would withhold all its values, and leave nothing to test
+					remark = "perhaps"
+				}
+				isPrivate["zzq"+place] = remark != "perhaps" && place != "title"
 				return " (" + remark + " zzq" + place + ")"
 			}))
 			outputs, _ := everyOutput(t, s, "north")

@@ -13,6 +13,7 @@ func wordsOf(s string) []string {
 
 // SaysMore reports whether an id looks like the rest of a longer title: an import makes ids of titles, and
 // they stay when a remark is cut from the title. A short id is the author's handle, which programs rely on.
+// So an id says more only if it has several words, is longer than the title, and has a word that the title lacks.
 func SaysMore(id, title string) bool {
 	const cutOff = 30 // bytes: so long an id may have only the first words of its title
 	words, inTitle := wordsOf(id), wordsOf(title)

@@ -47,8 +47,11 @@ func (t *Table) Check() error {
 // gapOf returns the option that stands for a gap in a paper. No file can have it.
 func gapOf(plan string) terms.Value { return terms.Choice("?" + plan) }
 
-// draft returns a paper with its gaps.
+// draft returns a paper with its gaps, and with a neutral title if its own is kept back.
 func (t *Table) draft(plan string, d terms.Draft) terms.Draft {
+	if i := slices.Index(t.private.plans, plan); i >= 0 {
+		d.Title = neutralTitle("withheld", "plan", i+1)
+	}
 	for _, x := range t.whole.Charter.Terms {
 		if !slices.Contains(t.private.gaps[x.ID], plan) {
 			continue
@@ -108,11 +111,25 @@ func neutralTitle(why, what string, n int) string {
 	return fmt.Sprint(text.UpperFirst(why), " ", what, " ", n)
 }
 
-// IsNeutral reports whether an id only stands in for what a version does not name, as untabled-1 does.
-func IsNeutral(id, title string) bool {
-	why, number, _ := strings.Cut(id, "-")
-	n, _ := strconv.Atoi(number)
-	return title == neutralTitle(why, "article", n) || title == neutralTitle(why, "value", n)
+// IsNeutral reports whether an article of the version or, if one is given, its option only stands in for what
+// the version does not name, as untabled-1 does.
+func (t *Table) IsNeutral(term, option string) bool { return t.neutral.has(name{term, option}) }
+
+// NeutralPlanIDs returns a new id for each plan whose title is withheld, since an id is often made from the title.
+// [Table.Move] does not put them in.
+func (t *Table) NeutralPlanIDs() map[string]string {
+	taken := ids{}
+	for _, x := range t.terms {
+		taken[x.ID] = true
+	}
+	for _, m := range t.moves {
+		taken[m.Plan] = true
+	}
+	neutral := map[string]string{}
+	for i, plan := range t.private.plans {
+		neutral[plan] = taken.free(fmt.Sprint("withheld-plan-", i+1))
+	}
+	return neutral
 }
 
 // IsGap reports whether a cell of a party's version stands for a withheld value.

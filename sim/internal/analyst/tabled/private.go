@@ -19,6 +19,7 @@ type private struct {
 	values map[string][]terms.Value // by article
 	gaps   map[string][]string      // by article: the papers of which not even a value without a name can go out
 	units  []string                 // the articles whose units are kept back
+	plans  []string                 // the papers whose titles are kept back, in the order in which they were proposed
 	notes  []string                 // for the sender, on all but the rows
 
 	named, namedByOthers set // by the moves of the version
@@ -30,15 +31,16 @@ func (p *private) touches(term string) bool {
 }
 
 // Withheld returns the ids of the articles that no party's version names. A row in which a party has marked
-// a value is an issue, whatever its title.
+// a value is an issue even if its title could be one of remarks, but not if the title mentions a limit.
 func Withheld(s *scenarios.Scenario) (ids []string) {
 	marked := set{}
 	for _, p := range s.Parties {
 		names(marked.add).party(p)
 	}
 	for _, x := range s.Charter.Terms {
-		isIssue := marked.has(name{term: x.ID}) || slices.Contains(s.NotWithheld, x.ID) || !remarks.MayBe(x.Title)
-		if !isIssue || slices.Contains(s.Withheld, x.ID) {
+		mayBeRemarks := remarks.MayBe(x.Title) && !marked.has(name{term: x.ID})
+		looksPrivate := mayBeRemarks || remarks.MentionsLimit(x.Title)
+		if slices.Contains(s.Withheld, x.ID) || looksPrivate && !slices.Contains(s.NotWithheld, x.ID) {
 			ids = append(ids, x.ID)
 		}
 	}
@@ -49,8 +51,10 @@ func Withheld(s *scenarios.Scenario) (ids []string) {
 func (p *private) keptBack(whole *scenarios.Scenario) (notes []string) {
 	for _, id := range p.rows {
 		note := leftOut(whole, id)
-		if remarks.MayBe(whole.Charter.Term(id).Title) {
+		if title := whole.Charter.Term(id).Title; remarks.MayBe(title) {
 			note += " It may contain your private notes. If it is an issue, " + toSend
+		} else if remarks.MentionsLimit(title) {
+			note += " Its title mentions a limit. Keep only the public wording, or " + toSend
 		}
 		notes = append(notes, note)
 	}
@@ -75,6 +79,7 @@ func privateIn(s *scenarios.Scenario, reader string, moves []takenMove) *private
 	p.named, p.namedByOthers = set{}, set{}
 	for _, m := range moves {
 		names(p.named.add).move(m.Move)
+		p.addTitle(m.Move)
 		if m.Capital != reader && m.Verb != terms.VerbPropose { // a plan can have several proposers: see addValue
 			names(p.namedByOthers.add).move(m.Move)
 		}
@@ -102,6 +107,16 @@ func privateIn(s *scenarios.Scenario, reader string, moves []takenMove) *private
 		}
 	}
 	return p
+}
+
+// addTitle keeps back the title of a proposal, if it mentions a limit.
+func (p *private) addTitle(m terms.Move) {
+	if m.Draft == nil || !remarks.MentionsLimit(m.Draft.Title) || slices.Contains(p.plans, m.Plan) {
+		return
+	}
+	p.plans = append(p.plans, m.Plan)
+	p.notes = append(p.notes, fmt.Sprintf("The title of the plan %s is withheld because it mentions a limit. To disclose it, change the title.",
+		quoted(m.Draft.Title)))
 }
 
 // isPrivateOn reports whether a wording of an article must be kept back.

@@ -13,8 +13,8 @@
 // says "talks" in place of the file's name. Such a plan reads "Undisclosed plan 1".
 //
 // The words that mark a value as private are those of [remarks.MentionsLimit], which include BATNA (best
-// alternative to an agreement). They also withhold a term's unit or wording. A redacted copy withholds
-// three more things that can come from a spreadsheet:
+// alternative to an agreement). They also withhold a term's unit or wording, the title of a plan, and a term
+// whose title has them. A redacted copy withholds three more things that can come from a spreadsheet:
 //
 //   - All values of a plan with a title such as "North red line", or a proposer such as "Our assessment".
 //     The import may have mistaken a column of notes for a plan. To disclose them, rename the plan or the party.
@@ -83,8 +83,9 @@ type Table struct {
 	withheld set // the options that stand for what is private
 	unnamed  set // the moves have named it, but it is private
 
-	ids   map[name]string // in the version
-	terms []terms.Term    // of the version's record
+	ids     map[name]string // in the version
+	neutral set             // by their ids in the version: the articles and options that have neutral names
+	terms   []terms.Term    // of the version's record
 }
 
 // New returns an empty table for a whole scenario, and for the id of a capital or of everyone.
@@ -97,7 +98,7 @@ func New(whole *scenarios.Scenario, reader string) *Table {
 	}
 	t.own, t.written = partyOf(whole, reader), set{}
 	t.whole, t.private = whole, privateIn(whole, reader, nil)
-	t.lists, t.withheld, t.unnamed = lists{}, set{}, set{}
+	t.lists, t.withheld, t.unnamed, t.neutral = lists{}, set{}, set{}, set{}
 	for _, p := range whole.Parties {
 		for term := range p.Written {
 			t.written.put(name{term: term})

@@ -30,7 +30,7 @@ func (t *Table) cutTerms(s *scenarios.Scenario) {
 		if !t.needed.has(article) {
 			continue
 		}
-		t.cutOptions(&x)
+		neutralOptions := t.cutOptions(&x)
 		t.cutRange(&x)
 		x.Durations = slices.DeleteFunc(slices.Clone(x.Durations), func(d terms.Duration) bool { return !t.needed.has(nameOf(x.ID, terms.Span(d))) })
 		if t.shown.has(article) {
@@ -40,6 +40,10 @@ func (t *Table) cutTerms(s *scenarios.Scenario) {
 			why := t.whyUnnamed(article)
 			x.Title, x.Unit = neutralTitle(why, "article", untabled), ""
 			x.ID = taken.free(fmt.Sprint(why, "-", untabled))
+			t.neutral.put(name{term: x.ID})
+		}
+		for _, option := range neutralOptions {
+			t.neutral.put(name{x.ID, option})
 		}
 		t.ids[article] = x.ID
 		s.Charter.Terms, t.terms = append(s.Charter.Terms, x), append(t.terms, withTwoOptions(x))
@@ -47,8 +51,9 @@ func (t *Table) cutTerms(s *scenarios.Scenario) {
 }
 
 // cutOptions leaves the options that the version refers to. They stand in the order in which it meets
-// them, since that of the file can come from the columns of others. Those without a name come last.
-func (t *Table) cutOptions(x *terms.Term) {
+// them, since that of the file can come from the columns of others. Those without a name come last,
+// and it returns their new ids.
+func (t *Table) cutOptions(x *terms.Term) (neutral []string) {
 	whole, taken := *x, ids{}
 	var named, unnamed []string
 	for _, option := range whole.Options {
@@ -83,6 +88,7 @@ func (t *Table) cutOptions(x *terms.Term) {
 	if slices.Equal(x.Options, x.Titles) {
 		x.Titles = nil
 	}
+	return x.Options[len(named):]
 }
 
 // isSpelling reports whether an import takes two cells for one value, which it then spells as the first does.

@@ -33,7 +33,7 @@ const (
 type ID struct {
 	Kind Kind
 	Name string
-	term string // of an option
+	Term string // of an option
 }
 
 // slot returns the key under which an id must be unique. A step cannot have the id of a plan or a term.
@@ -55,7 +55,7 @@ func (all Titles) Add(s *scenarios.Scenario, record []terms.Entry) {
 	for _, x := range s.Charter.Terms {
 		all[ID{Kind: Term, Name: x.ID}] = x.Title
 		for _, option := range x.Options {
-			all[ID{Kind: Option, Name: option, term: x.ID}] = x.Label(terms.Choice(option))
+			all[ID{Kind: Option, Name: option, Term: x.ID}] = x.Label(terms.Choice(option))
 		}
 	}
 	for i := range s.Plans {

@@ -59,7 +59,7 @@ func (visit visitor) walk(v reflect.Value, kind Kind, term string) {
 	switch v.Kind() {
 	case reflect.String:
 		if kind == Option {
-			v.SetString(visit(ID{Kind: kind, Name: v.String(), term: term}))
+			v.SetString(visit(ID{Kind: kind, Name: v.String(), Term: term}))
 		} else if kind != "" {
 			v.SetString(visit(ID{Kind: kind, Name: v.String()}))
 		}
