@@ -173,7 +173,8 @@ func TestAllCrossedLimits(t *testing.T) {
 func TestHiddenTrials(t *testing.T) {
 	text := twoVoters + "script: [{at: 0h, propose: deal, by: a}, {at: 1h, drop: {link: [a, b], rate: 0.4}}]"
 	a := explain(t, testPlayer{t: t}, text, why.Options{RaftRuns: 1, NoMachines: true, Singles: true})
-	if got := printed(t, text, a); !strings.Contains(got, "Changes skipped for technical reasons") || hasFact(a, nobodyAlone) || hasFact(a, noMoreTime) {
+	got := strings.Join(strings.Fields(printed(t, text, a)), " ")
+	if !strings.Contains(got, "skipped for technical reasons") || hasFact(a, nobodyAlone) || hasFact(a, noMoreTime) {
 		t.Errorf("want the number of changes that were not tried, and no claim:\n%s", got)
 	}
 }

@@ -185,29 +185,38 @@ func (p *printer) writeTried(unlisted int) {
 		text += fmt.Sprintf(", %d of them on real Raft", t.RealRuns)
 	}
 	text += "."
-	instead := ""
-	if a.Prospect != nil && a.Goal.Name == "adopted" {
-		instead = " Parley searched for the nearest deal instead."
-	}
-	for _, more := range []struct {
-		n    int
-		text string
-	}{{t.LeftOut, "Changes skipped because they need more runs on real Raft than --plays allows: %d."},
-		{t.LongSingles, "Single changes skipped to avoid rerunning the whole negotiation: %d."},
-		{t.LongPairs, "Pairs of changes skipped to avoid rerunning the whole negotiation: %d."},
-		{t.Failed, "Runs that ended in a technical failure: %d."},
-		{a.hiddenTrials, "Changes skipped for technical reasons: %d."},
-		{t.Unwritten, "Changes skipped because they could not be applied to the file: %d."},
-		{t.Void, "Changes discarded because they make the file invalid or work only by getting a move refused: %d."},
-		{t.Idle, "Changes skipped because no capital cares about the term: %d."},
-		{t.PairsOfAnswers, "Pairs of vote changes not tried separately (all votes were changed at once): %d."},
-		{t.PairsOfValues, "Pairs of changes involving term values skipped (too many to try): %d." + instead},
-		{t.BreakLinks, "Changes discarded because they violate a constraint between terms: %d."},
-		{unlisted, "Other ways to change the outcome, not listed: %d. Use --limit to list more."}} {
-		if more.n > 0 {
-			text += " " + fmt.Sprintf(more.text, more.n)
+	add := func(n int, one, several string) {
+		if n == 1 {
+			text += " 1 " + one
+		} else if n > 1 {
+			text += fmt.Sprintf(" %d %s", n, several)
 		}
 	}
+	add(t.LeftOut, "change was skipped because it needs more runs on real Raft than --plays allows.",
+		"changes were skipped because they need more runs on real Raft than --plays allows.")
+	add(t.LongSingles, "single change was skipped to avoid rerunning the whole negotiation.",
+		"single changes were skipped to avoid rerunning the whole negotiation.")
+	add(t.LongPairs, "pair of changes was skipped to avoid rerunning the whole negotiation.",
+		"pairs of changes were skipped to avoid rerunning the whole negotiation.")
+	add(t.Failed, "run ended in a technical failure.", "runs ended in a technical failure.")
+	add(a.hiddenTrials, "change was skipped for technical reasons.", "changes were skipped for technical reasons.")
+	add(t.Unwritten, "change was skipped because it could not be applied to the file.",
+		"changes were skipped because they could not be applied to the file.")
+	add(t.Void, "change was discarded because it makes the file invalid or works only by getting a move refused.",
+		"changes were discarded because they make the file invalid or work only by getting a move refused.")
+	add(t.Idle, "change was skipped because no capital cares about the term that it affects.",
+		"changes were skipped because no capital cares about the terms that they affect.")
+	add(t.PairsOfAnswers, "pair of vote changes was not tried separately, because all votes were changed at once.",
+		"pairs of vote changes were not tried separately, because all votes were changed at once.")
+	add(t.PairsOfValues, "pair of changes that involves a term's value was skipped because there are too many pairs to try.",
+		"pairs of changes that involve a term's value were skipped because there are too many pairs to try.")
+	if t.PairsOfValues > 0 && a.Prospect != nil && a.Goal.Name == "adopted" {
+		text += " Parley searched for the nearest deal instead."
+	}
+	add(t.BreakLinks, "change was discarded because it breaks a constraint under “deals”.",
+		"changes were discarded because they break a constraint under “deals”.")
+	add(unlisted, "other way to change the outcome is not listed. Use --limit to list it.",
+		"other ways to change the outcome are not listed. Use --limit to list more.")
 	if t.LongSingles+t.LongPairs > 0 {
 		text += " Use --negotiations to raise the limit on negotiations."
 	}

@@ -72,7 +72,7 @@ func (p *printer) whyNoChange() string {
 	case a.misleading > 0:
 		return none + " without causing a move to be refused or ignored."
 	case t.BreakLinks > 0:
-		return none + " without violating a constraint between terms."
+		return none + " without breaking a constraint under “deals”."
 	}
 	return none + "."
 }

@@ -120,7 +120,8 @@ func TestManyValues(t *testing.T) {
 	if len(a.Flips) == 0 || a.Flips[0].Size < 3 || len(a.Flips[0].Crosses) > 0 || a.Tried.Pairs > 1500 || a.Tried.PairsOfValues == 0 {
 		t.Fatalf("want a text that crosses no limit, and few pairs: got %v after %+v", flipsOf(a), a.Tried)
 	}
-	if got := printed(t, text, a); !strings.Contains(got, "Pairs of changes involving term values skipped") {
+	got := strings.Join(strings.Fields(printed(t, text, a)), " ")
+	if !strings.Contains(got, "pairs of changes that involve a term's value were skipped") {
 		t.Errorf("the answer does not say what was not tried:\n%s", got)
 	}
 }

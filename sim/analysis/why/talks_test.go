@@ -30,7 +30,7 @@ func TestNegotiationsAreLimited(t *testing.T) {
 	if slices.ContainsFunc(few.Facts, func(f why.Fact) bool { return strings.Contains(f.Text, "No single capital") }) {
 		t.Errorf("the facts %v claim more than was played", few.Facts)
 	}
-	if out := strings.Join(strings.Fields(printed(t, text, few)), " "); !strings.Contains(out, "Single changes skipped") {
+	if out := strings.Join(strings.Fields(printed(t, text, few)), " "); !strings.Contains(out, "single changes were skipped") {
 		t.Errorf("the report does not say what was left out:\n%s", out)
 	}
 }
