@@ -29,7 +29,7 @@ var teaching = map[string]struct {
 		"Students let two responses arrive. London counts its own copy too, so it then knows of a majority."},
 	"p-save": {15,
 		"Elect Washington, and keep going until the veto is committed and Paris has caught up. Then elect Paris.",
-		"Students elect Paris first, and expect it to fetch the veto. Its own entry 4 replaces the veto."},
+		"Students elect Paris first, and expect it to fetch the veto. Paris's entry 4 replaces the veto."},
 	"p-shorter": {15,
 		"Elect Paris, and keep going until Kyiv has its no-op. Cut Paris off, heal the link between London and Kyiv, " +
 			"and elect Kyiv.",

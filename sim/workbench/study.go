@@ -19,8 +19,8 @@ import (
 // back what would solve the exercise, and makes only the changes that it allows.
 
 // lastHint follows the written hints of each exercise, and is counted like them.
-const lastHint = "The page now shows the nearest deal, " +
-	"a ✓ on each value that makes the plan acceptable to everyone, and what would change the outcome."
+const lastHint = "The page now shows the nearest deal. A ✓ marks each value that makes the plan acceptable to everyone. " +
+	"You can also ask what would change the outcome."
 
 var errKeptBack = errors.New("This feature would give away the solution. It unlocks after the last hint, or once you pass.") //lint:ignore ST1005 the page shows it as it is
 

@@ -103,9 +103,11 @@ var claims = []struct {
 	{`@ stores nothing new: it already has %, and sends another acknowledgment.`, func(m *moment) bool { return m.noLogChanges() && len(m.was().log) >= m.n[1] }},
 	{`@ refuses @'s (heartbeat|%):`, func(m *moment) bool { return m.noLogChanges() && m.is().commit == m.was().commit }},
 	{`the message is from term #, but @ is already in term #.`, func(m *moment) bool { return m.n[0] < m.n[1] && m.was().term == m.n[1] }},
-	{`the message expects its log to contain entry #, which is missing.`, func(m *moment) bool { return len(m.was().log) < m.n[0] }},
-	{`the message expects entry # to be from term #, but its own entry # is from term #.`, func(m *moment) bool {
-		return m.n[0] == m.n[2] && m.n[1] != m.n[3] && m.was().termAt(m.n[0]) == m.n[3]
+	{`the message expects @'s log to contain entry #, which is missing.`, func(m *moment) bool {
+		return m.who[0] == m.subject && len(m.was().log) < m.n[0]
+	}},
+	{`the message expects entry # to be from term #, but @'s entry # is from term #.`, func(m *moment) bool {
+		return m.who[0] == m.subject && m.n[0] == m.n[2] && m.n[1] != m.n[3] && m.was().termAt(m.n[0]) == m.n[3]
 	}},
 	{`@ backtracks and sends @ %: after a refusal, it looks for the last entry that both logs share.`, func(m *moment) bool {
 		return m.is().role == "leader" && len(m.is().log) >= m.n[1] && m.n[0] < m.n[1]
@@ -127,7 +129,7 @@ var claims = []struct {
 	{`It is no longer the leader of term #, so nothing changes.`, func(m *moment) bool {
 		return (m.was().role != "leader" || m.was().term > m.n[0]) && m.is().role == m.was().role && m.is().term == m.was().term
 	}},
-	{`@'s commit index rises to #: after @'s response, it knows that a majority has stored entry #, which is from its own term \(#\).`, func(m *moment) bool {
+	{`@'s commit index rises to #: after @'s response, @ knows that a majority has stored entry #, which is from @'s own term \(#\).`, func(m *moment) bool {
 		return m.was().commit < m.n[0] && m.is().commit == m.n[0] && m.is().term == m.n[2] && m.is().termAt(m.n[0]) == m.n[2] && m.copies(m.n[0], m.n[2]) >= 3
 	}},
 	{`@'s [a-z ]+ now counts(, and stops the plan|, and the plan is \w+)?.`, func(m *moment) bool {

@@ -28,10 +28,10 @@ func TestReplicationHasSteps(t *testing.T) {
 			`^London, Warsaw, Kyiv and Moscow learn that entry 5 is committed`,
 			`^Paris deletes its entries 6 to 8: its entry 6 is from term 2, and the leader's entry 6, which replaces it, is from term \d. They were never committed.`}},
 		{"14-an-old-entry", "term.yaml", []string{
-			`^Warsaw refuses Paris's entry \d+: the message expects its log to contain entry \d+, which is missing.`,
+			`^Warsaw refuses Paris's entry \d+: the message expects Warsaw's log to contain entry \d+, which is missing.`,
 			`^Paris backtracks and sends Warsaw entries 6 to`,
 			`^A majority has entry \d+, but Paris cannot commit it yet: the entry is from term 2, and Paris is leader in term 4.`,
-			`^London refuses Moscow's entry 7: the message expects entry 6 to be from term 3, but its own entry 6 is from term 2.`,
+			`^London refuses Moscow's entry 7: the message expects entry 6 to be from term 3, but London's entry 6 is from term 2.`,
 			`^London deletes its entries 6 to`}},
 		{"05-the-minority-that-kept-talking", "sides.yaml", []string{`^Washington steps down: it has not heard from a majority for 5\d\d ms.`}},
 		{"13-the-snapshot-that-never-ends", "loop.yaml", []string{`backtracks and sends Paris its snapshot`}},

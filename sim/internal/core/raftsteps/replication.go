@@ -9,9 +9,9 @@ import (
 // answer has completed the majority, or Nobody.
 func (n Names) Commits(leader, by int, index, term uint64) Step {
 	s := Step{Head: fmt.Sprintf("%s's commit index rises to %d", n[leader], index),
-		Why: fmt.Sprintf("a majority has stored entry %d, which is from its own term (%d)", index, term)}
+		Why: fmt.Sprintf("a majority has stored entry %d, which is from %s's own term (%d)", index, n[leader], term)}
 	if by != Nobody {
-		s.Why = fmt.Sprintf("after %s's response, it knows that %s", n[by], s.Why)
+		s.Why = fmt.Sprintf("after %s's response, %s knows that %s", n[by], n[leader], s.Why)
 		s.Arrows = []Arrow{{From: by, To: leader, Label: "stored"}}
 	}
 	return s
@@ -51,10 +51,10 @@ func (n Names) Refuses(r Refusal) Step {
 	case r.Term < r.OwnTerm:
 		s.Why = fmt.Sprintf("the message is from term %d, but %s is already in term %d", r.Term, n[r.Follower], r.OwnTerm)
 	case r.Has == 0:
-		s.Why = fmt.Sprintf("the message expects its log to contain entry %d, which is missing", r.Before.Index)
+		s.Why = fmt.Sprintf("the message expects %s's log to contain entry %d, which is missing", n[r.Follower], r.Before.Index)
 	case r.Before.Term != 0 && r.Has != r.Before.Term:
-		s.Why = fmt.Sprintf("the message expects entry %d to be from term %d, but its own entry %[1]d is from term %[3]d",
-			r.Before.Index, r.Before.Term, r.Has)
+		s.Why = fmt.Sprintf("the message expects entry %d to be from term %d, but %s's entry %[1]d is from term %[4]d",
+			r.Before.Index, r.Before.Term, n[r.Follower], r.Has)
 	}
 	return s
 }
