@@ -170,7 +170,7 @@ func (p *parser) checkInferable(of value, name string, v value) bool {
 		hint := cmp.Or(p.spaceHint(v.key.Line), fmt.Sprintf("add one, such as %s: true or %[1]s: none", WriteText(name)))
 		p.problem(v.key, v.path, hint, "missing value")
 	case slices.ContainsFunc(v.entries, hasParts):
-		p.reject(v, "a term's list can contain only plain values")
+		p.reject(v, "each item in a term's list must be a single value, not another list, nested keys or null")
 	case len(v.text) > terms.MaxText:
 		p.text(v)
 	default:

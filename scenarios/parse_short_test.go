@@ -12,7 +12,7 @@ func TestShortFormsRefuse(t *testing.T) {
 	for file, want := range map[string]string{
 		withTexts("{x: [north, soth]}"):                       `did you mean "south"?`,
 		withTexts("{x: 1, X: 2}"):                             "duplicate",
-		withTexts("{x: [[a]]}"):                               "only plain values",
+		withTexts("{x: [[a]]}"):                               "must be a single value, not another list",
 		withTexts("{x: 5,000}"):                               "a comma ends the value",
 		withTexts("{x: " + strings.Repeat("a", 70_000) + "}"): "bytes",
 		withTexts("{x: 1}") + "terms:\n":                      "unknown term",

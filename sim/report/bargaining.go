@@ -220,17 +220,19 @@ func (w Words) objections(v *bargain.Version) string {
 // comparison writes what the Nash point is, and whether a deal would have been better for all.
 func (w Words) comparison(b bargained) []string {
 	c, last := b.compared, b.Last().Text
-	changes := func(to []terms.Setting) string { return strings.Join(w.changes(last, to), "; ") + "." }
+	differs := func(to []terms.Setting) string {
+		return "It differs from the last version in " + strings.Join(w.changes(last, to), "; ") + "."
+	}
 	const nash = "The Nash point is the deal that maximizes the product of the capitals' gains over their walk-away scores. "
 	var notes []string
 	switch {
 	case c.Nash == nil:
 		notes = append(notes, "There is no Nash point: no deal "+only(!c.Complete, "among those compared ")+
-			"is acceptable to every capital listed.")
+			"is acceptable to every capital that votes and has points.")
 	case len(bargain.Changed(last, c.Nash)) == 0:
 		notes = append(notes, nash+"It matches the last version.")
 	default:
-		notes = append(notes, nash+"It differs from the last version in "+changes(c.Nash))
+		notes = append(notes, nash+differs(c.Nash))
 	}
 	if len(c.NashCrosses) > 0 {
 		notes[0] += " The Nash point ignores capitals without points, and is outside the limits set by " + w.Amid(c.NashCrosses) + "."
@@ -243,9 +245,9 @@ func (w Words) comparison(b bargained) []string {
 	}
 	switch {
 	case len(gain) == len(c.Parties):
-		notes = append(notes, "A better deal for every capital listed: "+changes(c.Better))
+		notes = append(notes, "There is a better deal for every capital that votes and has points. "+differs(c.Better))
 	case len(gain) > 0:
-		notes = append(notes, "A deal that is better for "+w.Amid(gain)+", and no worse for the others: "+changes(c.Better))
+		notes = append(notes, "There is a deal that is better for "+w.Amid(gain)+", and no worse for the others. "+differs(c.Better))
 	case b.Outcome == terms.Adopted && c.Complete:
 		notes = append(notes, "The adopted deal is Pareto optimal: within the capitals' limits, none can gain unless another loses.")
 	}

@@ -18,6 +18,9 @@ func lookOfNodes(it *sim.Item) text.Look {
 	return text.Unsure
 }
 
+// nodesNotReady begins the sentence about a [sim.ItemUnsettled], whose text says what Parley waited for.
+const nodesNotReady = "the run continues before the nodes are ready: "
+
 func (w Words) ofNodes(it *sim.Item) string {
 	switch {
 	case it.Kind == sim.ItemElection:
@@ -25,7 +28,7 @@ func (w Words) ofNodes(it *sim.Item) string {
 	case it.Kind == sim.ItemProgram:
 		return w.Whose(it.Capital) + " program failed, so the run ends here: " + it.Text
 	case it.Kind == sim.ItemUnsettled:
-		return "Raft has not settled: " + it.Text
+		return nodesNotReady + it.Text
 	case it.Fault == nil:
 		return it.Text
 	case it.Kind == sim.ItemNotPlayed:

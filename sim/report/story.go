@@ -237,7 +237,7 @@ func (t *Timeline) steps(items []sim.Item) []Step {
 	case sim.ItemProgram:
 		s.Look, s.Text = text.Bad, fmt.Sprintf("%s program failed, so the run ends here: %s", t.Whose(it.Capital), it.Text)
 	case sim.ItemUnsettled:
-		s.Text = "Raft has not settled: " + it.Text
+		s.Text = text.UpperFirst(nodesNotReady) + it.Text
 	}
 	if s.Text = sentence(s.Text); s.Text == "" {
 		return nil

@@ -67,7 +67,7 @@ func (w Words) expected(e *scenarios.Expectation) string {
 			only(e.Version > 0, fmt.Sprint("is at version ", e.Version)),
 			only(len(e.BlockedBy) > 0, "is blocked by "+w.ListAll(e.BlockedBy)),
 			only(e.Tally != nil, "has a tally of "+e.Tally.String()),
-			only(len(e.Terms) > 0, "has terms where "+w.Tests(e.Terms)),
+			only(len(e.Terms) > 0, text.Join(each(e.Terms, w.planSays), "and")),
 			only(len(e.Points) > 0, "is worth "+text.Join(each(e.Points, w.expectedPoints), "and")),
 			only(e.NoBetterText, "has no alternative that is better for everyone"),
 		}, func(s string) bool { return s == "" })

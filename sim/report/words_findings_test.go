@@ -45,9 +45,10 @@ func TestExpectedContent(t *testing.T) {
 		held            bool
 		expected, found string
 	}{
-		{`terms: {watch: joint, length: "< 90d"}`, true, "has terms where", "joint"},
-		{`outcome: adopted, terms: {watch: none}`, false, "is adopted and has terms where", "joint"},
-		{`terms: {port: true}`, false, "", "the plan leaves out"},
+		{`terms: {watch: joint, length: "< 90d"}`, true, "truce says that watch is joint and says that length is less than", "joint"},
+		{`outcome: adopted, terms: {watch: none}`, false, "is adopted and says that watch is none", "joint"},
+		{`terms: {port: true}`, false, "truce says yes to port", "the plan leaves out"},
+		{`terms: {watch: {set: true}, port: {set: false}}`, true, "truce settles watch and leaves out port", "joint"},
 		{`terms: {watch: joint}, at: 1h`, false, "", "was not proposed"},
 		{`points: {north: 30, south: at most 0}`, true, "is worth 30 points to North and at most 0 points to South", "worth 30 to North and 0 to South"},
 		{`points: {north: "> 30"}`, false, "more than 30 points", "worth 30 to North"},

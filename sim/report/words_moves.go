@@ -199,9 +199,9 @@ func (w Words) Move(e *terms.Entry, adopted bool) string {
 	case m.Verb == terms.VerbCharter:
 		return "The cluster is created."
 	case m.Verb == terms.VerbHistory && m.Text == "": // after an upgrade; nothing was restored
-		return fmt.Sprintf("The record continues under a new history id, %s.", text.OneLine(m.History))
+		return fmt.Sprintf("The record continues after an upgrade of Parley (new history id %s).", text.OneLine(m.History))
 	case m.Verb == terms.VerbHistory:
-		return sentence(fmt.Sprintf("The restored record continues under a new history id, %s. %s", m.History, m.Text))
+		return fmt.Sprintf("%s The restored record continues here (new history id %s).", sentence(m.Text), text.OneLine(m.History))
 	case m.Verb == terms.VerbClock && len(e.Result.Events) == 0: // as after a skip
 		return "The clock advances."
 	case m.Verb == terms.VerbClock:

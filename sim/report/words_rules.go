@@ -32,15 +32,28 @@ var comparisons = map[terms.Op]string{terms.OpIn: "%s", terms.OpNot: "not %s", t
 
 // Test writes a [terms.Test] as a clause: "“Who watches” is The UN or Harbour".
 func (w Words) Test(t terms.Test) string {
+	if testsFlag(t) {
+		return "the plan " + w.planSays(t)
+	}
+	return w.Terms([]string{t.Term}) + " is " + w.compared(t)
+}
+
+func testsFlag(t terms.Test) bool { return len(t.Values) == 1 && t.Values[0].Kind == terms.KindFlag }
+
+// planSays writes a [terms.Test] as the words that follow a plan's name: "says that “Who watches” is The UN".
+func (w Words) planSays(t terms.Test) string {
 	term := w.Terms([]string{t.Term})
-	if len(t.Values) != 1 || t.Values[0].Kind != terms.KindFlag {
-		return term + " is " + w.compared(t)
+	switch {
+	case t.Op == terms.OpSet:
+		return "settles " + term
+	case t.Op == terms.OpUnset:
+		return "leaves out " + term
+	case !testsFlag(t):
+		return "says that " + term + " is " + w.compared(t)
+	case t.Op == terms.OpNot:
+		return "does not say " + w.Value(t.Term, t.Values[0]) + " to " + term
 	}
-	says := "says "
-	if t.Op == terms.OpNot {
-		says = "does not say "
-	}
-	return "the plan " + says + w.Value(t.Term, t.Values[0]) + " to " + term
+	return "says " + w.Value(t.Term, t.Values[0]) + " to " + term
 }
 
 // Tests writes tests, joined by "and".

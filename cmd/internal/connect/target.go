@@ -159,12 +159,12 @@ func RunningElsewhere(ctx context.Context, c *host.Conference) (elsewhere *host.
 // refusalOfCopy says why a command for a folder was not sent to the nodes that answer.
 func refusalOfCopy(folder string, elsewhere *host.ElsewhereError) error {
 	if elsewhere.Gone {
-		return console.Usagef("nothing was done: %v. Its moves are not being saved in %s.\nTo save its record, run:\n"+
+		return console.Usagef("%v. Its moves are not being saved in %s, so nothing was done.\nTo save its record, run:\n"+
 			"  parley backup -o FILE --local --data %s --as %s --at %[4]s --api %s\n%s",
 			elsewhere, folder, child.Quote(folder), elsewhere.Capital, elsewhere.API, StopAdvice(elsewhere))
 	}
-	refusal := fmt.Sprintf("nothing was done: %v, not from %s.\nTo use the running cluster, specify --data %s",
-		elsewhere, folder, child.Quote(elsewhere.Folder))
+	refusal := fmt.Sprintf("nothing was done, because this command is for %s, but %v.\nTo use the running cluster, specify --data %s",
+		folder, elsewhere, child.Quote(elsewhere.Folder))
 	for _, whole := range []string{folder, filepath.Join(folder, "..")} { // it can be the folder of a capital
 		if _, err := host.OpenConference(whole); err == nil {
 			return console.Usagef("%s\nTo use this copy, start its nodes first: parley up --data %s", refusal, child.Quote(whole))

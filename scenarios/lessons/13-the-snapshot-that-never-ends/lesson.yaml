@@ -11,7 +11,7 @@ steps: [{do: say}, {do: crash, at: 3d}] # in these, the file of releases up to 0
 facts:
   - "day 2: Network partition: Paris, Madrid, Bern, Oslo, Accra, Doha, Lima | London, Warsaw, Rome"
   - "day 5: The partition heals"
-  - "day 5: Raft has not settled: Paris has not applied all of"
+  - "day 5: The run continues before the nodes are ready: Paris has not applied all of"
 
 questions:
   - id: tail

@@ -11,7 +11,7 @@ steps: [{do: [wipe, restart], when: false}]
 facts:
   - "day 2: Disks lost: Paris, London and Warsaw"
   - "day 3: Nodes restarted: Paris, London and Warsaw"
-  - "day 3: Raft has not settled: there is no leader"
+  - "day 3: The run continues before the nodes are ready: there is no leader"
   - "day 7: Moscow consents to “A truce in the air”, but"
 
 questions:

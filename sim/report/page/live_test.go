@@ -205,7 +205,7 @@ func TestRemoveAfter(t *testing.T) {
 	}
 	l.Move(&terms.Entry{Index: 100, RaftTerm: 1002, Result: terms.Result{Sequence: 4},
 		Move: terms.Move{Verb: terms.VerbHistory, Conference: "hostile", History: "00000000000000b2", Text: "It was restored.", Time: l.entries[2].Move.Time}})
-	if got, want := l.parts[3].Record[0].Text, "The restored record continues under a new history id, 00000000000000b2. It was restored."; got != want {
+	if got, want := l.parts[3].Record[0].Text, "It was restored. The restored record continues here (new history id 00000000000000b2)."; got != want {
 		t.Errorf("the text of the new move is %q, want %q", got, want)
 	}
 }

@@ -162,7 +162,7 @@ func TestACommandForACopyIsRefused(t *testing.T) {
 	w.Copy("talks", "trial")
 	for _, command := range []string{"say no --as north", "status", "record", "plans", "snapshot", "chair south", "crash north", "restart",
 		"isolate north", "slow north --by 1s", "rotate key --as north", "backup -o " + w.Path("backup")} {
-		trial.Want(2, command, "nothing was done", "running from "+talks.Folder+", not from "+trial.Folder)
+		trial.Want(2, command, "nothing was done, because this command is for "+trial.Folder, "running from "+talks.Folder)
 	}
 	for _, lock := range w.OpenLocks("trial") { // a read-only copy, at least for a user who is not root
 		w.Check(errors.Join(lock.Chmod(0o400), lock.Close()))

@@ -42,7 +42,7 @@ func TestABackupIsRestoredWithTheSameState(t *testing.T) {
 	}
 	m.Start("kyiv", "london", "moscow")
 	harness.AwaitApplied(t, m.Folder)
-	harness.WantText(t, m.Do(0, "record").Out, "continues under a new history id, "+r.NewHistory, "restored from a backup that")
+	harness.WantText(t, m.Do(0, "record").Out, "continues here (new history id "+r.NewHistory, "restored from a backup that")
 	harness.WantText(t, m.Do(0, "status").Out, "history id "+r.NewHistory)
 	var st host.ConferenceStatus
 	m.Read(&st, 0, "status")
