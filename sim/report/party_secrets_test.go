@@ -262,3 +262,20 @@ script: [{at: day 1, propose: truce, by: north}]
 		t.Errorf("the lists lack the term or its value:\n%s", listed)
 	}
 }
+
+func TestWithheldTitleSurvivesTheReturnOfASheet(t *testing.T) {
+	const file = `format: 2
+capitals: {north: {}, south: {policy: {needs: [{zone: wide}]}}}
+terms: {zone: {title: Zone, choice: {wide: 30 km, narrow: 10 km}}}
+procedure: {rule: unanimous, window: 5d}
+plans: {truce: {title: Fallback plan, terms: {zone: wide}}}
+script: [{at: day 1, propose: truce, by: north}]
+`
+	x, err := workbench.ExportScenario(t.Context(), parse(t, file), workbench.ExportOptions{Format: "csv", Reader: "south"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := imported(t, x.Content, file); got != file {
+		t.Errorf("the sheet\n%s\nhas changed the file to\n%s", x.Content, got)
+	}
+}

@@ -13,7 +13,7 @@ import (
 
 // readColumns reads the drafts, the parties and the wording.
 func (r *reader) readColumns() {
-	open := r.checkNames()
+	open := r.skipWithheldPlans(r.checkNames())
 	if len(open) > maxDrafts+maxParties {
 		r.mistake(r.header, open[maxDrafts+maxParties].at, "A sheet can have at most %d drafts and %d parties. "+
 			"Split the sheet.", maxDrafts, maxParties)

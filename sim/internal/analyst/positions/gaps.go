@@ -32,3 +32,16 @@ func (r *reader) skipGaps() {
 		return len(a.Rows) == 0
 	})
 }
+
+// skipWithheldPlans takes out the columns of a party's sheet that returns whose plans have neutral titles,
+// so that no such title replaces the real one.
+func (r *reader) skipWithheldPlans(open []*Column) []*Column {
+	return slices.DeleteFunc(open, func(c *Column) bool {
+		title := withoutAuthor(c.Heading)
+		isSkipped := r.Into != nil && tabled.IsWithheldPlan(title) && r.oldDraft(title) == nil
+		if isSkipped {
+			c.Says = "a plan whose title was withheld, which is not read"
+		}
+		return isSkipped
+	})
+}

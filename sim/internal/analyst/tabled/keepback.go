@@ -133,7 +133,13 @@ func (t *Table) NeutralPlanIDs() map[string]string {
 }
 
 // IsGap reports whether a cell of a party's version stands for a withheld value.
-func IsGap(cell string) bool {
+func IsGap(cell string) bool { return isPlaceholder(cell, "value") }
+
+// IsWithheldPlan reports whether a heading in a party's version stands for the withheld title of a plan.
+func IsWithheldPlan(heading string) bool { return isPlaceholder(heading, "plan") }
+
+// isPlaceholder is for a sheet that returns from a party, which has nothing but its cells.
+func isPlaceholder(cell, what string) bool {
 	n, _ := strconv.Atoi(cell[strings.LastIndex(cell, " ")+1:])
-	return cell == neutralTitle("withheld", "value", n)
+	return cell == neutralTitle("withheld", what, n)
 }
