@@ -48,7 +48,7 @@ jobs:
         with:
           node-version: 22
       - if: matrix.lane == 'builds'
-        uses: actions/cache@v4
+        uses: actions/cache@v5
         with:
           path: /root/.cache/parley
           key: releases-${{ env.FULL }}-${{ hashFiles('cmd/internal/releases/**') }}
