@@ -85,7 +85,9 @@ func Submit(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Sess
 	mustUpgrade := errors.Is(err, node.ErrMustUpgrade) || errors.Is(err, node.ErrOutdated)
 	switch {
 	case wrongKey, mustUpgrade: // the reason says what to do
-	case errors.As(err, &elsewhere):
+	case errors.As(err, &elsewhere) && elsewhere.Gone:
+		reason = fmt.Sprintf("%v. %s", elsewhere, s.DownAdvice())
+	case elsewhere != nil:
 		reason = fmt.Sprintf("%v, not from %s. %s", elsewhere, s.Given, s.DownAdvice())
 	case c.Context.Err() != nil:
 		reason = "the command was interrupted"
