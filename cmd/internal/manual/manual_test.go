@@ -12,6 +12,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/yuin/goldmark/ast"
 	"golang.org/x/net/html"
 
 	"github.com/parley-sim/parley/sim/report/page/browser"
@@ -104,6 +105,31 @@ func TestTheContentsListEachPage(t *testing.T) {
 	}
 }
 
+// The sidebar shows the heading of a page, so the list of pages must do so too.
+func TestEachPageHasOneTitle(t *testing.T) {
+	pages, err := readPages(project)
+	if err != nil {
+		t.Fatal(err)
+	}
+	manual, contents, listed := string(build(t, project)), pages.byPath[contentsPage], 0
+	sidebar, _, _ := strings.Cut(manual, "</nav>")
+	for _, item := range all[*ast.ListItem](contents.tree) {
+		link := all[*ast.Link](item)[0]
+		file, _ := contents.target(link.Destination)
+		p := pages.byPath[file]
+		if name := contents.words(link); name != p.Title {
+			t.Errorf("%s calls %s %q, but its heading is %q", contentsPage, file, name, p.Title)
+		}
+		if !strings.Contains(sidebar, fmt.Sprintf(`<a href="#%s">%s</a>`, p.ID, html.EscapeString(p.Title))) {
+			t.Errorf("the sidebar does not call %s %q", file, p.Title)
+		}
+		listed++
+	}
+	if listed < 50 {
+		t.Errorf("found only %d pages", listed)
+	}
+}
+
 func small(teach string) fs.FS {
 	return fstest.MapFS{
 		"README.md":      {Data: []byte("# Top\n\n[manual](docs/README.md)\n")},
@@ -184,7 +210,7 @@ func TestSearchesOfAnEngineer(t *testing.T) {
 		"split brain":                     "docs-engineers-cluster-reference--network-partition-and-split-brain",
 		"log compaction":                  "docs-engineers-cluster-reference--snapshots",
 		"non-voter":                       "docs-engineers-members--voters",
-		"architecture":                    "docs-architecture--architecture",
+		"architecture":                    "docs-architecture--how-parley-works",
 		"tutorial":                        "docs-getting-started--getting-started",
 		"getting started":                 "docs-getting-started--getting-started",
 		"changelog":                       "docs-engineers-upgrade-older--",
@@ -217,7 +243,7 @@ func TestFirstHits(t *testing.T) {
 		"top-of-the-file":                     {" Horizon: "},
 		"parley-run":                          {"--seed 3"},
 		"parley-up":                           {"--log-level=debug"},
-		"getting-started-a-tutorial":          {"quickstart"},
+		"tutorial":                            {"quickstart"},
 		"vote-in-stages-or-hold-a-referendum": {"two stages"},
 		"inspect-the-record-and-the-nodes":    {"history id"},
 
