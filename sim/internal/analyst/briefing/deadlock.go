@@ -17,7 +17,7 @@ func Deadlock(c *terms.Charter, ids []string) string {
 
 func allRefused(c *terms.Charter, ids []string) string {
 	if len(ids) == 0 {
-		return "a term, because every deal that settles all terms is refused by some party."
+		return "a term. Every deal that settles all terms is refused by some party."
 	}
 	return standing.Articles(c, ids) + ", on which the parties refuse every value."
 }

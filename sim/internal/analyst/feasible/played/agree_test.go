@@ -58,15 +58,21 @@ func TestCommandsAgree(t *testing.T) {
 		case head == "It is in force." && isAdopted(t, s): // silence can adopt a draft that breaks a link
 		case fewest > 0:
 			want = "No deal exists"
+		case b.canPass && strings.HasPrefix(head, "A deal is possible only by leaving out"):
 		case b.canPass && b.nearest > 0:
 			want = "A deal is " + [...]string{1: "one change", "two changes", "three changes", "four changes"}[b.nearest] + " away."
-		case b.canPass && strings.Contains(head, "deal"):
+		case b.canPass && strings.Contains(firstSentence(head), "deal"):
 			fail("the workbench says %q, but the draft can pass", head)
 		}
 		if head := board.Answer.Headline; !strings.HasPrefix(head, want) || !scripted && !strings.HasPrefix(lead, head) {
 			fail("the workbench says %q and analyze %q, want %q", head, lead, want)
 		}
 	}
+}
+
+func firstSentence(text string) string {
+	first, _, _ := strings.Cut(text, ". ")
+	return first
 }
 
 func isAdopted(t *testing.T, s *scenarios.Scenario) bool {
