@@ -21,9 +21,11 @@ func dragPartition(w *browser.WebDriver) {
 	w.Await(`//*[@aria-label="End of the network partition"]`)
 	w.Drag(`(() => {
 		const end = document.querySelector('[aria-label="End of the network partition"]').getBoundingClientRect();
-		const day = [...document.querySelectorAll(".run-tab text")].find((label) => label.textContent === "Day 5");
+		const labels = [...document.querySelectorAll(".run-tab text")];
+		const xOf = (day) => labels.find((label) => label.textContent === day).getBoundingClientRect().x;
+		const day5 = (xOf("Day 4") + xOf("Day 6")) / 2; // nothing happens on it, so a narrow window has no label for it
 		const y = end.y + end.height / 2;
-		return [[end.x + end.width / 2, y], [day.getBoundingClientRect().x, y]];
+		return [[end.x + end.width / 2, y], [day5, y]];
 	})()`)
 	w.Await(`//h1[starts-with(., "Rejected")]`)
 	w.Await(`//*[@aria-busy="false"]//ins[.="2d"]`)
