@@ -154,3 +154,17 @@ func TestUnchangedOutputSurvivesAFullDisk(t *testing.T) {
 	}
 	wantFiles(t, copies+"/*", 0)
 }
+
+func TestChangeOfOneByteIsWrittenAndCopied(t *testing.T) {
+	copies := isolate(t)
+	must(t, os.WriteFile("out", []byte("zone: 10 km"), 0o644))
+	e := &Env{Stderr: io.Discard}
+	must(t, e.Reserve("out", Document))
+	must(t, e.WriteBytes("out", []byte("zone: 30 km")))
+	got, err := os.ReadFile("out")
+	must(t, err)
+	if string(got) != "zone: 30 km" {
+		t.Errorf("the file still has %q", got)
+	}
+	wantFiles(t, copies+"/*", 1)
+}

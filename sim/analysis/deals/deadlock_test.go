@@ -124,3 +124,24 @@ deals: {require: [{if: {a: [x, y]}, then: {b: {set: false}}}]}
 		}
 	}
 }
+
+func TestRefusedCombinationsCanBeOutvoted(t *testing.T) {
+	const file = `format: 2
+capitals:
+  hill: {policy: {red_lines: [{zone: wide}]}}
+  vale: {policy: {red_lines: [{zone: narrow, guards: un}, {guards: local}]}}
+  isle: {policy: consent}
+terms: {zone: {choice: [narrow, wide]}, guards: {choice: [un, local]}}
+procedure: {rule: %s, window: 5d}
+`
+	for rule, isDeadlock := range map[string]bool{"unanimous": true, "majority": false} {
+		s, z := zoneOf(t, fmt.Sprintf(file, rule))
+		sections, err := Overview(t.Context(), s, Options{}, z, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := sections[0].Blocks[0].(chart.Para).Text; strings.Contains(got, "only by leaving out") != isDeadlock {
+			t.Errorf("under the rule %s, the headline is %q", rule, got)
+		}
+	}
+}
