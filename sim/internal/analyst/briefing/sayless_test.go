@@ -140,7 +140,12 @@ func TestNothingSaidIsMissing(t *testing.T) {
 				t.Errorf("want %s in\n%s\nof\n%s", pattern, in, all)
 			}
 		}
-		answers := map[terms.Verb]string{terms.VerbConsent: "(consent(ed|s)|joins? [^.]* later)", terms.VerbObject: "object", terms.VerbVeto: "(vetoe|object)", terms.VerbAbstain: "abstain"}
+		answers := map[terms.Verb]string{
+			terms.VerbConsent: "(consent(ed|s)|joins? [^.]* later)",
+			terms.VerbObject:  "object",
+			terms.VerbVeto:    "(vetoe|object)",
+			terms.VerbAbstain: "abstain",
+		}
 		last := map[[2]string]*sim.Played{}
 		for _, x := range run.Timeline {
 			m := x.Move
