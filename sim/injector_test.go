@@ -120,3 +120,21 @@ expect: [{plan: truce, outcome: adopted}]
 		t.Errorf("got the findings %+v and the checks %+v", r.Findings, r.Checks)
 	}
 }
+
+func TestAWipedNodeRejoinsThroughAnyPeer(t *testing.T) {
+	const file = `capitals: [a, b, c, d, {e: {policy: consent}}]
+procedure: {members: [d, e], rule: unanimous, window: 3d}
+plans: {pact: {}}
+script:
+  - {at: 1h, chair: d}
+  - {at: 2h, cut: %s}
+  - {at: 3h, wipe: e, for: 1h}
+  - {at: 5h, propose: pact, by: d}
+expect: [{plan: pact, outcome: adopted}]
+`
+	for _, links := range []string{"[a, e]", "{from: a, to: e}", "[[a, e], [b, e], [c, e]]"} {
+		if r := playText(t, fmt.Sprintf(file, links)); !r.Held() || r.Unsettled > 0 {
+			t.Errorf("cut %s: %s, and the run waited in vain %d times", links, r.Findings[0].Found, r.Unsettled)
+		}
+	}
+}
