@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -39,15 +40,13 @@ func (n *Node) expulsion(capital string) string {
 // hardly ever starts an election.
 const expelledTimeout = 24 * time.Hour
 
-// CheckExpelled keeps this capital from starting elections if it is expelled and knows no leader.
-// When the capital has a leader again, CheckExpelled allows elections again. If the conference has
-// admitted the capital again, CheckExpelled also asks the leader to let the capital vote in Raft.
+// CheckExpelled finds out whether this capital is expelled, if it knows no leader. If the conference
+// has admitted the capital again, CheckExpelled asks the leader to let the capital vote in Raft.
 // Package host calls CheckExpelled every few seconds.
 //
-// If this capital is not really expelled, the others may need it to elect a leader. So
-// CheckExpelled stops elections only if one of these says that this capital is expelled:
-//   - this capital's own record, after the capital has applied its whole log
-//   - a majority of the voters in Raft, because they can elect a leader without this capital
+// The capital counts as expelled if its own record says so after it has applied its whole log, or if a
+// majority of the voters says so. But until Raft has removed it, it may be the only voter that can be
+// elected. So it stops its elections only for as long as the others have a leader.
 func (n *Node) CheckExpelled(ctx context.Context) {
 	ctx, end, err := n.begin(ctx)
 	if err != nil {
@@ -63,24 +62,27 @@ func (n *Node) CheckExpelled(ctx context.Context) {
 		n.claimVote(r)
 		return
 	}
-	reason := ""
+	reason, othersHaveLeader := n.askIfExpelled(ctx, r)
 	if r.AppliedIndex() == r.LastIndex() {
-		reason = n.expulsion(n.cfg.ID)
+		reason = cmp.Or(n.expulsion(n.cfg.ID), reason)
 	}
-	if reason == "" {
-		if reason = n.askIfExpelled(ctx, r); reason == "" {
-			return
-		}
+	known := n.expelled.get()
+	if reason = cmp.Or(reason, known); reason == "" {
+		return
 	}
 	if n.Leader() != "" { // a leader was elected meanwhile
 		return
 	}
-	if n.expelled.get() == "" {
-		n.log.Warn("this node's capital has been expelled, so the node no longer tries to become the Raft leader",
-			zap.String("reason", reason))
+	if known == "" {
+		n.log.Warn("this node's capital has been expelled, so the node no longer tries to become the Raft leader "+
+			"while the others have one", zap.String("reason", reason))
 	}
 	n.expelled.set(reason)
-	n.setTimeouts(r, expelledTimeout, expelledTimeout)
+	if othersHaveLeader {
+		n.setTimeouts(r, expelledTimeout, expelledTimeout)
+	} else {
+		n.setTimeouts(r, n.cfg.HeartbeatTimeout, n.cfg.ElectionTimeout)
+	}
 }
 
 // resumeElections ends the long election timeout that CheckExpelled has set, so that this capital
@@ -94,23 +96,24 @@ func (n *Node) resumeElections(r *raft.Raft) {
 }
 
 // askIfExpelled asks the voters whether this capital is expelled. If a majority says so, it returns
-// their reason. Otherwise it returns "".
-func (n *Node) askIfExpelled(ctx context.Context, r *raft.Raft) string {
+// their reason. Otherwise the reason is "". haveLeader is true if a voter that says so knows another leader.
+func (n *Node) askIfExpelled(ctx context.Context, r *raft.Raft) (reason string, haveLeader bool) {
 	if n.cfg.Links == nil {
-		return ""
+		return "", false
 	}
 	voters := votersOf(r)
-	reason, yes := "", 0
+	yes := 0
 	for _, a := range n.askAll(ctx, n.others(voters), request{Kind: kindStanding}, n.cfg.AttemptTimeout) {
 		if a.Fate == answered && a.Result.Refused && a.Result.Reason != "" {
 			reason = a.Result.Reason
 			yes++
+			haveLeader = haveLeader || a.Leader != "" && a.Leader != n.cfg.ID
 		}
 	}
 	if yes <= len(voters)/2 {
-		return ""
+		return "", haveLeader
 	}
-	return reason
+	return reason, haveLeader
 }
 
 // expelledReply reports whether a capital is expelled. If so, the reply refuses the request of the

@@ -114,6 +114,32 @@ func TestExpelledCapital(t *testing.T) {
 	}
 }
 
+// TestExpelledVoterResumesElections checks a voter that has stopped its elections because the others had a leader.
+// When that leader fails, it must stand again.
+func TestExpelledVoterResumesElections(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := foundedCluster(t, "kyiv", "london", "moscow")
+		defer c.stop()
+		c.makeLeader("kyiv")
+		for _, id := range []string{"kyiv", "london"} {
+			c.submit(id, terms.Move{Verb: terms.VerbExpel, Against: "moscow"})
+		}
+		c.waitSynced()
+		c.cut("kyiv", "moscow", true)
+		moscow := c.nodes["moscow"]
+		c.await("moscow to have no leader", func() bool { return moscow.Leader() == "" })
+		r, _ := moscow.currentRaft()
+		if c.checkExpelled("moscow"); r.ReloadableConfig().ElectionTimeout != expelledTimeout {
+			t.Error("moscow stands for election, although the others have a leader")
+		}
+		c.crash("kyiv")
+		c.crash("london")
+		if c.checkExpelled("moscow"); r.ReloadableConfig().ElectionTimeout != moscow.cfg.ElectionTimeout {
+			t.Error("moscow does not stand for election, although the others have no leader")
+		}
+	})
+}
+
 // TestExpulsionNeedsAMajority checks a capital whose own record does not say that it is expelled.
 // If two of the five voters say that it is expelled, the capital must not believe this. If three
 // voters say so, it must.

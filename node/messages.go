@@ -93,7 +93,7 @@ type reply struct {
 
 	Conference string   // number: the conference's name; "" before it is founded
 	Via        []string // ids of the capitals that passed the request on, and then of the one that answered
-	Leader     string   // id of the leader that this capital names, if there is no answer; "" if it names none
+	Leader     string   // id of the leader that this capital names, for standing or if there is no answer; "" if it names none
 	Reason     string   // why there is no answer, for people
 	History    string   // number, recall, found, lost, vote: id of the history of this capital's record; "" if it has none
 	Begun      bool     // recall: whether the conference has begun, and must not be founded again

@@ -197,6 +197,7 @@ func (n *Node) answer(ctx context.Context, from string, body []byte) reply {
 	switch q.Kind {
 	case kindStanding:
 		a, _ := n.expelledReply(from)
+		a.Leader = n.Leader()
 		return a
 	case kindRecall:
 		return n.recallReply(from)

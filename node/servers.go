@@ -1,10 +1,12 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/hashicorp/raft"
 )
@@ -105,34 +107,62 @@ func (n *Node) others(capitals []string) []string {
 	return slices.DeleteFunc(slices.Clone(capitals), func(id string) bool { return id == n.cfg.ID })
 }
 
-// removeServer removes a machine from Raft's configuration. It refuses if it cannot reach a
-// majority of the remaining voters, because without a majority they could not elect a leader.
+// removeServer removes a machine from Raft's configuration. It refuses unless a majority of the
+// remaining voters can vote now, because otherwise they could not elect a leader.
 //
 // A leader does not remove itself. The last entry of its log would be its own removal, so it would
 // not vote for a capital that lacks this entry. But that capital may need this vote to become the
 // leader. So the leader first makes another capital the leader, which then removes the old leader.
 func (n *Node) removeServer(ctx context.Context, r *raft.Raft, id raft.ServerID) error {
-	others := slices.DeleteFunc(n.others(votersOf(r)), func(other string) bool { return other == string(id) })
-	remaining, reachable := len(others), 0
-	var successor string
-	for i, a := range n.askAll(n.ctx, others, request{Kind: kindRecall}, recallTimeout) {
-		if a.Fate == answered {
-			reachable++
-			successor = others[i]
-		}
+	able, err := n.awaitQuorumWithout(ctx, r, string(id))
+	if err != nil {
+		return err
 	}
-	isSelf := string(id) == n.cfg.ID
-	if !isSelf {
-		remaining, reachable = remaining+1, reachable+1
-	}
-	if reachable <= remaining/2 {
-		return errors.New("the remaining nodes could not elect a leader, because too few of them can be reached; " +
-			"start those that are down")
-	}
-	if isSelf {
-		return n.TransferLeadership(ctx, successor) // the new leader removes this capital
+	if string(id) == n.cfg.ID {
+		return n.TransferLeadership(ctx, n.longestLog(able)) // the new leader removes this capital
 	}
 	return n.futures.wait(r.RemoveServer(id, 0, n.cfg.AttemptTimeout))
+}
+
+// awaitQuorumWithout waits until a majority of the voters that would remain without a capital has accepted
+// a new message of this leader, and returns these voters.
+//
+// A reply to a request would not show that a node can vote. A node whose disk is empty, or is known to be an
+// older copy, replies too. But it refuses Raft's messages until it is a non-voter: see roleNone.
+func (n *Node) awaitQuorumWithout(ctx context.Context, r *raft.Raft, leaving string) ([]string, error) {
+	ctx, cancel := context.WithTimeout(ctx, recallTimeout)
+	defer cancel()
+	began, raftTerm := time.Now(), r.CurrentTerm()
+	// This sends heartbeats at once.
+	if err := n.futures.wait(r.VerifyLeader()); err != nil {
+		return nil, err
+	}
+	for pause := minPause; ; pause = min(2*pause, maxPause) {
+		remaining := slices.DeleteFunc(votersOf(r), func(id string) bool { return id == leaving })
+		var able []string
+		for _, id := range remaining {
+			if id == n.cfg.ID || n.peers.AcceptedSince(began, raftTerm, id) {
+				able = append(able, id)
+			}
+		}
+		if len(able) > len(remaining)/2 {
+			return able, nil
+		}
+		if n.pause(ctx, pause) != nil {
+			return nil, errors.New("the remaining nodes could not elect a leader, " +
+				"because too few of them can be reached and have their record; start those that are down")
+		}
+	}
+}
+
+// longestLog returns the follower that has stored most of this leader's log. A leadership transfer to
+// one that lags can fail again and again. If the followers are a majority, this one has all committed entries.
+func (n *Node) longestLog(followers []string) string {
+	return slices.MaxFunc(followers, func(a, b string) int {
+		_, indexA := n.peers.Position(a)
+		_, indexB := n.peers.Position(b)
+		return cmp.Compare(indexA, indexB)
+	})
 }
 
 // setServer adds a machine to Raft's configuration, updates its address, or takes its vote away. A

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -8,6 +9,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/parley-sim/parley/node/peers"
 )
 
 // TestAddressesAreReused changes the addresses of machines without a vote, which need not run.
@@ -38,6 +41,41 @@ func TestAddressesAreReused(t *testing.T) {
 			}
 		}
 	})
+}
+
+// laggingTransport loses the entries for one capital, but not its heartbeats.
+type laggingTransport struct {
+	peers.Transport
+	lagging *text
+}
+
+func (l laggingTransport) AppendEntries(id raft.ServerID, at raft.ServerAddress,
+	req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
+	if string(id) == l.lagging.get() && len(req.Entries) > 0 {
+		return errors.New("the entries were lost")
+	}
+	return l.Transport.AppendEntries(id, at, req, resp)
+}
+
+func TestRemovedLeaderHandsOverToAVoterThatIsUpToDate(t *testing.T) {
+	for behind, want := range map[string]string{"london": "moscow", "moscow": "london"} {
+		synctest.Test(t, func(t *testing.T) {
+			var lagging text
+			c := newCluster(t, "kyiv", "london", "moscow")
+			c.changeConfig = func(cfg *Config) { cfg.Transport = laggingTransport{cfg.Transport, &lagging} }
+			c.start()
+			defer c.stop()
+			c.makeLeader("kyiv")
+			c.foundConference()
+			c.waitSynced()
+			lagging.set(behind)
+			c.say("kyiv", "goodbye")
+			if err := c.nodes["kyiv"].SetServers(withTimeout(t, time.Minute), Servers(c.charter.Capitals[1:])); err != nil {
+				t.Fatalf("while %s lags: %v", behind, err)
+			}
+			c.await(want+" to lead", c.nodes[want].IsLeader)
+		})
+	}
 }
 
 // TestSkippedMoveIsAFork gives a capital a log with an empty entry where the others have their last

@@ -75,6 +75,18 @@ func (p *Peers) Position(capital string) (raftTerm, index uint64) {
 	return k.raftTerm, k.index
 }
 
+// AcceptedSince reports whether another capital has accepted a message of this Raft term that was
+// sent at the given time or later.
+func (p *Peers) AcceptedSince(began time.Time, raftTerm uint64, capital string) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.known[raft.ServerID(capital)].acceptedSince(began, raftTerm)
+}
+
+func (k peer) acceptedSince(began time.Time, raftTerm uint64) bool {
+	return k.raftTerm == raftTerm && !k.accepted.Before(began)
+}
+
 // MajoritySince reports whether a majority of the voters has accepted messages of this Raft term
 // that were sent at the given time or later. The parameter "own" is the id of this capital. If this
 // capital is a voter, it always counts towards the majority.
@@ -91,7 +103,7 @@ func (p *Peers) MajoritySince(began time.Time, raftTerm uint64, own string, serv
 			continue
 		}
 		voters++
-		if k := p.known[s.ID]; string(s.ID) == own || k.raftTerm == raftTerm && !k.accepted.Before(began) {
+		if string(s.ID) == own || p.known[s.ID].acceptedSince(began, raftTerm) {
 			accepted++
 		}
 	}
