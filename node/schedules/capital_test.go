@@ -29,6 +29,7 @@ type capital struct {
 	wasRemoved bool // the schedule has removed the capital from the members
 
 	clockError atomic.Int64 // how many nanoseconds its clock is ahead
+	lostDisk   atomic.Bool  // the next start is on an empty disk, whichever step causes it
 
 	starting chan struct{} // has an element while the method start runs; virtual time continues while another call waits
 
@@ -75,7 +76,7 @@ func (c *capital) config() (node.Config, error) {
 	cfg.ID, cfg.Key = c.id, c.key
 	cfg.TrailingLogs, cfg.MaxAppendEntries = w.schedule.trailing, w.schedule.batch
 	cfg.BareLog = w.schedule.bare
-	cfg.Founders = node.Servers(w.charter.Capitals[:len(w.capitals)])
+	cfg.Founders = node.Servers(w.charter.Capitals[:len(w.founders())])
 	if w.schedule.talks {
 		cfg.Clock = func() time.Time { return time.Now().Add(time.Duration(c.clockError.Load())) }
 	}
@@ -109,7 +110,11 @@ func (c *capital) start() error {
 		return nil
 	}
 	_, old := c.current()
-	c.setDisk(old.Stores)
+	content := old.Stores
+	if c.lostDisk.Swap(false) {
+		content = storage.Memory()
+	}
+	c.setDisk(content)
 	cfg, err := c.config()
 	if err != nil {
 		return err
@@ -119,6 +124,9 @@ func (c *capital) start() error {
 		return err
 	}
 	go c.runBackground(n)
+	if w := c.world; w.recordsMembers() || w.count("remove") > 0 {
+		go w.updateMembers(n)
+	}
 	c.mu.Lock()
 	c.node = n
 	if c.world.schedule.talks {
@@ -230,13 +238,18 @@ func (l *links) Handle(h func(ctx context.Context, from string, body []byte) []b
 	})
 }
 
+// description returns the capital's entry in the charter.
+func (c *capital) description() terms.Capital {
+	return terms.Capital{ID: c.id, Role: terms.Belligerent, Key: c.key.Public().(ed25519.PublicKey)}
+}
+
 // charterOf returns the charter of a conference between these capitals.
 func charterOf(capitals []*capital) *terms.Charter {
-	charter := &terms.Charter{Conference: "schedules"}
+	charter := &terms.Charter{Conference: "schedules", Membership: &terms.Rule{Kind: terms.RuleYes, N: 1}}
 	members := []string{}
 	for _, c := range capitals {
 		members = append(members, c.id)
-		charter.Capitals = append(charter.Capitals, terms.Capital{ID: c.id, Role: terms.Belligerent, Key: c.key.Public().(ed25519.PublicKey)})
+		charter.Capitals = append(charter.Capitals, c.description())
 	}
 	charter.Procedures = []terms.Procedure{{Name: "plain", Stages: []terms.Stage{{Name: "all", Members: slices.Clone(members),
 		Rule: terms.Rule{Kind: terms.RuleConsensus}}}}}

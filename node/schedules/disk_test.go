@@ -50,6 +50,27 @@ func (d *disk) stores() (storage.Stores, error) {
 	return storage.Stores{Log: log, Stable: &diskStable{d.Stable, d}, Snapshots: &diskSnapshots{d.Snapshots, d}}, err
 }
 
+// servers returns the latest configuration on the disk: for each member of Raft, whether it votes.
+func (d *disk) servers() map[string]bool {
+	var latest raft.Configuration
+	var covered uint64
+	if snapshot, _ := d.LatestSnapshot(); snapshot != nil {
+		latest, covered = snapshot.Configuration, snapshot.Index
+	}
+	for i, _ := d.Log.LastIndex(); i > covered; i-- {
+		var l raft.Log
+		if d.Log.GetLog(i, &l) == nil && l.Type == raft.LogConfiguration {
+			latest = raft.DecodeConfiguration(l.Data)
+			break
+		}
+	}
+	votes := map[string]bool{}
+	for _, s := range latest.Servers {
+		votes[string(s.ID)] = s.Suffrage == raft.Voter
+	}
+	return votes
+}
+
 func (d *disk) hasCrashed() bool {
 	select {
 	case <-d.crashed:

@@ -28,6 +28,9 @@ func randomSchedule(seed int64) schedule {
 	if seed%5 == 0 {
 		return stalledSchedule(seed)
 	}
+	if seed%3 == 0 {
+		return membersSchedule(seed)
+	}
 	r := rand.New(rand.NewSource(seed))
 	s := schedule{seed: seed, capitals: pick(r, 3, 3, 3, 5), trailing: pick[uint64](r, 0, 10, 10240), batch: pick(r, 1, 4, 256),
 		every: pick(r, 50*ms, 200*ms, 1000*ms), talks: true}
@@ -68,6 +71,47 @@ func stalledSchedule(seed int64) schedule {
 		at += randomTime(r, 2000*ms)
 		s.steps = append(s.steps, step{fault: "crash", capital: fmt.Sprint("follower", i), at: at, duration: 50 * ms})
 	}
+	return s
+}
+
+// membersSchedule returns a random schedule of admissions and expulsions, with faults just before and after each.
+func membersSchedule(seed int64) schedule {
+	r := rand.New(rand.NewSource(seed))
+	s := schedule{seed: seed, newcomers: pick(r, 0, 0, 1, 2), trailing: pick[uint64](r, 0, 10240), batch: pick(r, 4, 256),
+		every: pick(r, time.Second, 4*time.Second)}
+	s.capitals = min(pick(r, 3, 3, 3, 4)+s.newcomers, len(capitalIDs))
+	outside := slices.Clone(capitalIDs[s.capitals-s.newcomers : s.capitals])
+	s.steps = []step{{fault: "transfer", capital: randomCapital(r, s.capitals)}}
+	at := 2000 * ms
+	for range 1 + r.Intn(4) {
+		change := step{fault: "expel", at: at, capital: pick(r, capitalIDs[:s.capitals]...)}
+		if len(outside) > 0 && r.Intn(3) > 0 {
+			change.fault, change.capital, outside = "admit", outside[0], outside[1:]
+		} else {
+			outside = append(outside, change.capital)
+		}
+		s.steps = append(s.steps, change)
+		if r.Intn(4) == 0 { // a follower misses the change, and the leader is gone when it returns
+			s.steps = append(s.steps,
+				step{fault: "crash", capital: "follower1", at: at - 500*ms, duration: 4000*ms + randomTime(r, 6000*ms)},
+				step{fault: "wipe", capital: "leader", at: at + randomTime(r, 2000*ms), duration: time.Second})
+		}
+		for range r.Intn(4) {
+			s.steps = append(s.steps, faultNear(r, at, s.capitals))
+		}
+		at += randomTime(r, 4000*ms)
+	}
+	slices.SortStableFunc(s.steps, func(a, b step) int { return cmp.Compare(a.at, b.at) })
+	return s
+}
+
+// faultNear returns a random fault that begins near the given time. It can outlast two calls of CheckExpelled.
+func faultNear(r *rand.Rand, at time.Duration, capitals int) step {
+	s := randomStep(r, capitals)
+	if s.fault == "remove" || r.Intn(3) > 0 {
+		s = step{fault: pick(r, "crash", "wipe", "wipe", "isolate"), capital: s.capital, duration: 50*ms + randomTime(r, 8000*ms)}
+	}
+	s.at = at - 1500*ms + randomTime(r, 3000*ms)
 	return s
 }
 

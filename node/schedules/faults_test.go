@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/parley-sim/parley/node/storage"
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/network"
 )
 
@@ -64,7 +65,8 @@ func (w *world) begin(s step) (end func()) {
 			break
 		}
 		c.crash()
-		return func() { c.restartOn(storage.Memory()) }
+		c.lostDisk.Store(true)
+		return func() { w.start(c) }
 	case "roll-back":
 		old, err := copyStores(d.Stores)
 		if err != nil {
@@ -110,6 +112,10 @@ func (w *world) begin(s step) (end func()) {
 		if n != nil {
 			go func() { _ = n.Snapshot(n.Context()) }()
 		}
+	case "admit":
+		w.moveAbout(c, terms.Move{Verb: terms.VerbAdmit, Admit: new(c.description())})
+	case "expel":
+		w.moveAbout(c, terms.Move{Verb: terms.VerbExpel, Against: c.id})
 	case "remove":
 		if !w.allowLoss(c, false) {
 			break
@@ -137,6 +143,9 @@ func (w *world) confine(c, to *capital, delay time.Duration) {
 // Package node promises nothing if a majority loses its disks. So c and the capitals that were
 // wiped before must be a minority. If wipe is true, removed capitals count as wiped, too.
 func (w *world) allowLoss(c *capital, wipe bool) bool {
+	if w.recordsMembers() && !w.keepsMajority(c) {
+		return false
+	}
 	lost := 1
 	for _, other := range w.capitals {
 		if other != c && (other.wasWiped || wipe && other.wasRemoved) {

@@ -49,6 +49,9 @@ func (l *ledger) check(records map[string][]terms.Entry) []string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	failures := slices.Clone(l.failures)
+	if slices.Contains(failures, staleConfiguration) { // without a leader, a restarted node does not apply its log
+		return failures
+	}
 	longest := ""
 	for id := range records {
 		if len(records[id]) > len(records[longest]) || len(records[id]) == len(records[longest]) && id < longest {

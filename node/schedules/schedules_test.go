@@ -6,6 +6,7 @@
 // have applied a move that the others lack. Every capital must be able to record another move.
 //
 // In random schedules the capitals also negotiate, some behind a relay or with a wrong clock: see talks.
+// In others they admit and expel each other. Then Raft's members must become those of the record: see awaitMembers.
 //
 // If a random schedule fails, the test shortens it and prints it as a script. Save the script as
 // testdata/NAME.txt: then TestScripts plays it, too. To play more random schedules:
@@ -16,7 +17,9 @@ package schedules
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -29,14 +32,40 @@ func TestRandomSchedules(t *testing.T) {
 		count = min(count, 25)
 	}
 	began := time.Now()
+	var stale atomic.Int64
 	const part = 1000 // schedules between two progress messages
 	for done := 0; done < count; {
 		next := min(part, count-done)
 		playAll(seed+int64(done), next, func(w *worker, s schedule, failures []string) {
+			if slices.Equal(failures, []string{staleConfiguration}) {
+				stale.Add(1)
+				return
+			}
 			t.Errorf("the schedule with seed %d found a failure. Save this script as testdata/NAME.txt, so that TestScripts plays it from now on:\n\n%s", s.seed, script(shrink(s, failures[0], w.play), failures))
 		})
 		done += next
 		t.Logf("played %d schedules, beginning with seed %d, in %v", done, seed, time.Since(began).Round(time.Second))
+	}
+	t.Logf("%d of them ended without a leader because of a stale configuration", stale.Load())
+}
+
+// TestStaleConfiguration checks that the one accepted failure is recognized. Paris misses the admission of rome,
+// and later the two are the only voters with a disk.
+func TestStaleConfiguration(t *testing.T) {
+	s, err := parse(`capitals 4
+		newcomers 1
+		every 1s
+		at 0s crash paris for 8s
+		at 1s admit rome
+		at 4s expel london
+		at 7s wipe kyiv for 1s`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := &worker{}
+	defer w.close()
+	if got := w.play(s); !slices.Equal(got, []string{staleConfiguration}) {
+		t.Errorf("play returned the failures %q, want only %q", got, staleConfiguration)
 	}
 }
 

@@ -15,7 +15,7 @@ func TestParse(t *testing.T) {
 		}
 	}
 	for _, wrong := range []string{"at 1s explode leader", "at soon crash leader", "at 1s crash rome", "at 1s crash leader before lunch",
-		"at 1s cut leader", "at 1s crash leader for", "capitals 9", "speed 3"} {
+		"at 1s cut leader", "at 1s crash leader for", "capitals 9", "newcomers 3", "speed 3"} {
 		if _, err := parse(wrong); err == nil {
 			t.Errorf("parse(%q) returned no error", wrong)
 		}

@@ -10,14 +10,15 @@ import (
 
 // schedule has the settings of a conference, and the faults that happen during it.
 type schedule struct {
-	seed     int64         // for random delays and timeouts
-	capitals int           // number of capitals
-	trailing uint64        // node.Config.TrailingLogs: log entries that must stay after a snapshot
-	batch    int           // node.Config.MaxAppendEntries: the most entries in one message
-	every    time.Duration // average pause of a capital before it submits moves again
-	bare     bool          // node.Config.BareLog: no protection of Raft's log
-	talks    bool          // the capitals have clocks, use their interfaces, and negotiate: see talks
-	steps    []step
+	seed      int64         // for random delays and timeouts
+	capitals  int           // number of capitals
+	newcomers int           // how many of them, the last ones, are no members until they are admitted
+	trailing  uint64        // node.Config.TrailingLogs: log entries that must stay after a snapshot
+	batch     int           // node.Config.MaxAppendEntries: the most entries in one message
+	every     time.Duration // average pause of a capital before it submits moves again
+	bare      bool          // node.Config.BareLog: no protection of Raft's log
+	talks     bool          // the capitals have clocks, use their interfaces, and negotiate: see talks
+	steps     []step
 }
 
 // step is one fault. In a script it is one line:
@@ -55,6 +56,8 @@ var faultKinds = map[string]string{
 	"stall-commits": "the capital's log entries reach nobody, but its heartbeats do: it leads, and commits nothing",
 	"transfer":      "the leader hands leadership over to the capital",
 	"snapshot":      "the capital takes a snapshot",
+	"admit":         "another capital submits the move that admits the capital",
+	"expel":         "another capital submits the move that expels the capital, whose node keeps running",
 	"remove":        "until the end of the step, the capital is not in Raft's configuration; can be skipped like wipe",
 }
 
@@ -71,6 +74,7 @@ func (s schedule) String() string {
 	}
 	set("seed", s.seed, defaults.seed)
 	set("capitals", s.capitals, defaults.capitals)
+	set("newcomers", s.newcomers, defaults.newcomers)
 	set("trailing", s.trailing, defaults.trailing)
 	set("batch", s.batch, defaults.batch)
 	set("every", s.every, defaults.every)
@@ -115,6 +119,9 @@ func parse(script string) (schedule, error) {
 			return s, fmt.Errorf("line %d, %q: %w", i+1, line, err)
 		}
 	}
+	if s.newcomers < 0 || s.newcomers >= s.capitals {
+		return s, fmt.Errorf("there can be 0 to %d newcomers", s.capitals-1)
+	}
 	if !s.fits() {
 		return s, fmt.Errorf("a step names a capital or role that does not exist in a conference of %d capitals: use one of %q", s.capitals, idsAndRoles(s.capitals))
 	}
@@ -153,6 +160,8 @@ func (s *schedule) parseLine(words []string) (err error) {
 		if s.capitals, err = strconv.Atoi(value); err == nil && (s.capitals < 3 || s.capitals > len(capitalIDs)) {
 			err = fmt.Errorf("there can be 3 to %d capitals", len(capitalIDs))
 		}
+	case "newcomers":
+		s.newcomers, err = strconv.Atoi(value)
 	case "trailing":
 		s.trailing, err = strconv.ParseUint(value, 10, 64)
 	case "batch":
@@ -164,7 +173,7 @@ func (s *schedule) parseLine(words []string) (err error) {
 	case "talks":
 		s.talks, err = strconv.ParseBool(value)
 	default:
-		err = fmt.Errorf("there is no setting %q: use seed, capitals, trailing, batch, every, bare-log or talks", words[0])
+		err = fmt.Errorf("there is no setting %q: use seed, capitals, newcomers, trailing, batch, every, bare-log or talks", words[0])
 	}
 	return err
 }

@@ -26,8 +26,9 @@ type world struct {
 	ledger   ledger
 	leader   *capital // has the role "leader": see find
 	talks    talks
-	confined func() // cuts the links of a step "confine" again; nil if there is none
-	onHealed func() // called when all faults are healed
+	motions  sync.WaitGroup // the moves of the steps "admit" and "expel"
+	confined func()         // cuts the links of a step "confine" again; nil if there is none
+	onHealed func()         // called when all faults are healed
 
 	// mu protects verified. Never sleep while you hold mu: virtual time stops while a goroutine
 	// waits for mu, so the sleep would not end.
@@ -70,7 +71,7 @@ func (w *world) play() []string {
 		for _, id := range capitalIDs[:s.capitals] {
 			w.capitals = append(w.capitals, newCapital(w, id))
 		}
-		w.charter, w.leader = charterOf(w.capitals), w.capitals[0]
+		w.charter, w.leader = charterOf(w.founders()), w.capitals[0]
 		if s.talks {
 			addTalks(w.charter, s.seed%2 == 1)
 		}
@@ -94,6 +95,9 @@ func (w *world) play() []string {
 	}
 	return failures
 }
+
+// founders returns the capitals that are members from the start.
+func (w *world) founders() []*capital { return w.capitals[:len(w.capitals)-w.schedule.newcomers] }
 
 // open starts all capitals, waits until the first one leads, and submits the charter there.
 func (w *world) open() error {
@@ -127,10 +131,6 @@ func (w *world) run() {
 	for i, c := range w.capitals {
 		busy.Go(func() { w.submitMoves(c, rand.New(rand.NewSource(w.schedule.seed+int64(i))), quit) })
 	}
-	stopUpdates := make(chan struct{})
-	if slices.ContainsFunc(w.schedule.steps, func(s step) bool { return s.fault == "remove" }) {
-		go w.updateMembers(stopUpdates)
-	}
 	lastRound := make(chan struct{})
 	var talking sync.WaitGroup
 	if w.schedule.talks {
@@ -150,8 +150,7 @@ func (w *world) run() {
 	stopStatements()
 	busy.Wait()
 	talking.Wait()
-	w.checkProgress()
-	close(stopUpdates)
+	w.checkProgress(w.awaitMembers())
 }
 
 // submitMoves submits up to four moves at a time, with pauses, until quit is closed.
@@ -191,10 +190,10 @@ func (w *world) playSteps() {
 	}
 }
 
-// checkProgress checks that every capital can record a move, and that all capitals receive it.
-func (w *world) checkProgress() {
+// checkProgress checks that every member can record a move, and that all members receive it.
+func (w *world) checkProgress(members []*capital) {
 	var busy sync.WaitGroup
-	for _, c := range w.capitals {
+	for _, c := range members {
 		busy.Go(func() {
 			if !c.submit(c.id+" at the end", recoveryTimeout) {
 				w.ledger.fail("standstill: after all faults were healed, %s could not record a move within %v", c.id, recoveryTimeout)
@@ -202,8 +201,8 @@ func (w *world) checkProgress() {
 		})
 	}
 	busy.Wait()
-	for _, c := range w.capitals {
-		if !w.await(func() bool { return len(lastMoves(c.record())) == len(w.capitals) }) {
+	for _, c := range members {
+		if !w.await(func() bool { return len(lastMoves(c.record())) == len(members) }) {
 			w.ledger.fail("left behind: after all faults were healed, %s did not receive the last moves of all capitals within %v, but only %q", c.id, recoveryTimeout, lastMoves(c.record()))
 		}
 	}
