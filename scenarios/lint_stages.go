@@ -10,7 +10,7 @@ import (
 // is the stage as the file has it.
 func (p *linter) lintStage(proc *terms.Procedure, i int, v value) {
 	s := &proc.Stages[i]
-	if x := v.at("window"); s.Window.Nominal() > p.scenario.Longest() {
+	if x := v.at("window"); s.Window.Nominal() > p.scenario.Longest() && !p.expectsOpenAtHorizon(proc) {
 		p.warn(x, "the window is longer than the run's horizon (%s); use a shorter window or a longer horizon",
 			p.scenario.Longest())
 	}
@@ -63,5 +63,14 @@ func (p *linter) lateVetoers(proc *terms.Procedure, i int, vetoers []string) []s
 			}
 		}
 		return ballot.Verdict(positions, proc.Stages[i].Silence == terms.SilenceConsent) != terms.Won
+	})
+}
+
+// expectsOpenAtHorizon reports whether the file says with "at" that a vote under a procedure outlasts the run.
+func (p *linter) expectsOpenAtHorizon(proc *terms.Procedure) bool {
+	return slices.ContainsFunc(p.expectedLeaves(), func(e Expectation) bool {
+		plan := p.scenario.Plan(e.Plan)
+		staysOpen := e.Outcome == terms.Open && !e.Not && e.At != nil && e.At.Min >= p.scenario.Longest()
+		return staysOpen && plan != nil && plan.Draft.Procedure == proc.Name
 	})
 }

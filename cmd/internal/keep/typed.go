@@ -210,7 +210,11 @@ func (t *Typed) script(withVersions bool) (lines []string) {
 
 func (t *Typed) outcomes() (lines []string) {
 	for _, v := range t.ends {
-		lines = append(lines, fmt.Sprintf("- {plan: %s, outcome: %s}", word(v.ID), v.Outcome))
+		var claim mapping
+		claim.add("plan", word(v.ID))
+		claim.add("outcome", string(v.Outcome))
+		claim.add("at", only(v.Outcome == terms.Open, span(t.horizon()))) // a longer run would close the vote
+		lines = append(lines, "- "+claim.String())
 	}
 	return lines
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
 )
 
 func parsed(t testing.TB, text string) *scenarios.Scenario {
@@ -146,6 +147,37 @@ func TestStepsKeepTheirOrderWithinASecond(t *testing.T) {
 		typed := kept(t, y.record)
 		if d := typed.Difference(played(t, parsed(t, typed.Text(false)), sim.Direct).Plans); d != "" {
 			t.Errorf("seed %d: %s", seed, d)
+		}
+	}
+}
+
+func TestASavedOpenVoteGetsNoAdviceAndSurvivesALongerRun(t *testing.T) {
+	for seed := range uint64(24) {
+		random, y := rand.New(rand.NewPCG(seed, 1)), newTypist(t)
+		y.now += terms.Instant(random.IntN(2) * random.IntN(200_000))
+		y.do(terms.Move{Capital: "a", Verb: terms.VerbPropose, Plan: "dam"})
+		for range random.IntN(3) {
+			y.skip()
+		}
+		y.now += terms.Instant(random.IntN(3))
+		y.do(terms.Move{Capital: "b", Verb: terms.VerbPropose, Plan: "road"})
+		var noted []notes.Note
+		if crashed := []string{"a", "b", "c"}[:random.IntN(4)]; len(crashed) > 0 {
+			crash := &scenarios.Fault{Kind: scenarios.FaultCrash, Capitals: crashed}
+			noted = append(noted, notes.Note{Length: uint64(len(y.record)), Time: y.now, Fault: crash})
+		}
+		text := kept(t, y.record, noted...).Text(false)
+		s, longer := parsed(t, text), parsed(t, text)
+		longer.Horizon += 10 * terms.Day
+		r := played(t, s, sim.Virtual)
+		warnings, _ := report.Warnings(&report.Run{Scenario: s, Report: r}, []byte(text))
+		if advice := fmt.Sprint(warnings, s.Warnings); strings.Contains(advice, "horizon") {
+			t.Fatalf("seed %d: got %s for\n%s", seed, advice, text)
+		}
+		for _, found := range slices.Concat(r.Findings, played(t, longer, sim.Virtual).Findings) {
+			if !found.Held {
+				t.Fatalf("seed %d: %+v fails in\n%s", seed, found, text)
+			}
 		}
 	}
 }

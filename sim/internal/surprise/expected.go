@@ -21,7 +21,8 @@ func (f *finder) isCause(m *sim.Played) bool {
 
 func (f *finder) expectsOutcome(plan string, outcome terms.Outcome) bool {
 	return slices.ContainsFunc(f.expected, func(e scenarios.Expectation) bool {
-		return e.Plan == plan && e.Outcome == outcome && !e.Not && (e.At == nil || outcome != terms.Open)
+		isAtTheEnd := e.At == nil || e.At.Min >= f.scenario.Longest()
+		return e.Plan == plan && e.Outcome == outcome && !e.Not && (isAtTheEnd || outcome != terms.Open)
 	})
 }
 
