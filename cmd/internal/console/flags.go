@@ -170,6 +170,13 @@ func RefuseFlags(c *cli.Context, why string, names ...string) error {
 	return nil
 }
 
+// WarnIgnored prints a warning for each of some flags that the command was given, but does not use.
+func (e *Env) WarnIgnored(c *cli.Context, where string, names ...string) {
+	for _, name := range Those(names, c.IsSet) {
+		e.PrintErr("parley: warning: --%s has no effect %s", name, where)
+	}
+}
+
 func HelpFlag() cli.Flag { return BoolFlag("help", "show help", "h") }
 
 // OutFlag returns the flag -o. It is better than > because Windows PowerShell changes the encoding

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -59,3 +60,13 @@ func Those(ids []string, test func(string) bool) []string {
 }
 
 func And(ids []string) string { return text.Join(ids, "and") }
+
+// Unique returns the words without repeats, in their order.
+func Unique(words []string) []string {
+	seen := map[string]bool{}
+	return slices.DeleteFunc(slices.Clone(words), func(word string) bool {
+		isRepeat := seen[word]
+		seen[word] = true
+		return isRepeat
+	})
+}

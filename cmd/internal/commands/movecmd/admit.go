@@ -128,12 +128,17 @@ func newCapital(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 		if name == "" || err != nil {
 			return nil, console.Usagef("invalid --weight %q (expected NAME=NUMBER): %v", w, cmp.Or(err, errors.New("missing name")))
 		}
+		isRepeat := slices.ContainsFunc(x.Weights, func(old terms.Weight) bool { return old.Name == name })
+		if isRepeat && x.Weight(name) != n {
+			e.PrintErr("parley: warning: --weight sets %q more than once; ignoring %s, and using only %s", name, n, x.Weight(name))
+		}
 		x.Weights = append(x.Weights, terms.Weight{Name: name, Value: n})
 	}
-	slices.SortFunc(x.Weights, func(a, b terms.Weight) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortStableFunc(x.Weights, func(a, b terms.Weight) int { return strings.Compare(a.Name, b.Name) })
 	if c.IsSet("new-folder") {
 		return x, newFolder(ctx, e, c, s, x)
 	}
+	e.WarnIgnored(c, "with --key; it applies only to --new-folder", "interface", "ca")
 	if _, _, err := net.SplitHostPort(x.Address); err != nil {
 		return nil, console.Usagef("--key requires --raft with the address of %s's node: expected HOST:PORT, got %q", id, x.Address)
 	}
@@ -232,6 +237,8 @@ func newFolder(ctx context.Context, e *console.Env, c *cli.Context, s *connect.S
 	if err != nil {
 		return console.Usagef("%v", err)
 	}
+	warnOfOtherAddress(e, c, "raft", config.Raft)
+	warnOfOtherAddress(e, c, "interface", config.API)
 	x.Key, x.Address = keys.PublicSigningKey(), config.Raft.Address()
 	return nil
 }
@@ -315,9 +322,9 @@ func changeMembership(ctx context.Context, e *console.Env, c *cli.Context, s *co
 	if s.Charter.Membership != nil {
 		state.Needs = s.Charter.Membership.String()
 	}
+	var list api.CapitalList
 	if a.Outcome == node.Recorded {
-		list, err := s.Reader.Capitals(ctx, node.Linearizable)
-		if err != nil {
+		if list, err = s.Reader.Capitals(ctx, node.Linearizable); err != nil {
 			return err
 		}
 		open := slices.IndexFunc(list.Motions, func(o terms.MotionView) bool {
@@ -354,7 +361,7 @@ func changeMembership(ctx context.Context, e *console.Env, c *cli.Context, s *co
 		text += e.Wrap(c, report.Clean(effect)+"\n")
 	}
 	for _, o := range state.AgreeAgain {
-		text += agreeAgainText(o, m.Capital)
+		text += agreeAgainText(c, list, o, m.Capital)
 	}
 	return errors.Join(e.Output(c, state, text), console.Exit(outcomeStatus[a.Outcome]))
 }

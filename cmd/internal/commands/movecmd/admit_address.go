@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/urfave/cli/v2"
+
 	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/node"
@@ -68,6 +70,13 @@ func checkAddresses(ctx context.Context, e *console.Env, s *connect.Session, id,
 		}
 	}
 	return nil
+}
+
+// warnOfOtherAddress warns if --new-folder names an existing node, whose address overrides that of a flag.
+func warnOfOtherAddress(e *console.Env, c *cli.Context, flag string, kept host.Endpoint) {
+	if given := c.String(flag); !sameAddress(given, kept.Address()) && given != kept.Listen {
+		e.WarnIgnored(c, "because "+c.String("new-folder")+" already has a node with the address "+kept.Address(), flag)
+	}
 }
 
 // sameAddress reports whether two texts are the same host:port. It asks no name server.

@@ -17,6 +17,33 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 )
 
+func TestExpelAdvisesNoAdmissionOfAnotherDescription(t *testing.T) {
+	t.Parallel()
+	m := harness.StartCluster(t)
+	wanted := []string{"admit", "oslo", "--as", "kyiv", "--role", "guarantor", "--non-voter", "--new-folder", t.TempDir()}
+	m.Do(0, wanted...)
+	m.Do(0, "admit", "oslo", "--as", "moscow")
+	m.Do(0, "admit", "oslo", "--as", "london", "--role", "observer", "--new-folder", t.TempDir())
+	advice := m.Do(0, "expel", "london", "--as", "kyiv,moscow").Out
+	if strings.Contains(advice, "parley admit") {
+		t.Errorf("the advice has a command, although the descriptions differ:\n%s", advice)
+	}
+	harness.WantText(t, advice, "oslo (Oslo), guarantor", "Repeat the flags")
+	harness.WantText(t, m.Do(0, wanted...).Out, "Oslo is admitted")
+}
+
+func TestAdmitWarnsOfIgnoredFlags(t *testing.T) {
+	t.Parallel()
+	m, folder := harness.StartCluster(t), t.TempDir()
+	admit := func(status int, flags ...string) string {
+		return m.Do(status, append([]string{"admit", "oslo", "--as", "kyiv", "--role", "observer"}, flags...)...).Stderr
+	}
+	taken := m.Config("london").API.Address()
+	harness.WantText(t, admit(0, "--new-folder", folder, "--weight", "size=1", "--weight", "size=2"), "ignoring 2")
+	harness.WantText(t, admit(0, "--new-folder", folder, "--raft", taken), "--raft has no effect")
+	harness.WantText(t, admit(2, "--key", "missing.pem", "--interface", taken), "--interface has no effect")
+}
+
 func TestACapitalIsAdmittedAndExpelled(t *testing.T) {
 	t.Parallel()
 	m := harness.StartCluster(t)

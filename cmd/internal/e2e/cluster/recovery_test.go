@@ -219,7 +219,7 @@ func TestAddressOfAnotherCapital(t *testing.T) {
 	m.Do(0, "admit", "bern", "--as", "moscow")
 	m.Do(0, "expel", "london", "--as", "kyiv")
 	harness.WantText(t, m.Do(0, "expel", "london", "--as", "moscow").Out, "London is expelled",
-		"(kyiv, moscow) must agree again", "parley admit bern --as moscow")
+		"(kyiv, moscow) must agree again", "parley admit bern --as moscow --data ")
 	harness.WantText(t, m.Do(0, "admit", "bern", "--as", "moscow").Out, "Bern is admitted")
 	m.Stop("london")
 	admitOslo(m, []string{"kyiv", "moscow"}, at...)
