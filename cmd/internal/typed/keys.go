@@ -70,10 +70,20 @@ func (l *Line) keysOfMove() (k keys) {
 	if l.Value != "" {
 		k.add("value", l.value(Offer{l.Subject, l.Value}))
 	}
-	if l.If != "" {
-		k.add("if", wordOrYAML(indexOf(l.known.plans(), l.known.steps()).called(unquoted(l.If))))
+	if len(l.If) > 0 {
+		k.add("if", l.condition())
 	}
 	return k
+}
+
+// condition writes the values of --if. A list holds if all of its items do.
+func (l *Line) condition() string {
+	known := indexOf(l.known.plans(), l.known.steps())
+	all := console.NamesOf(l.If, func(text string) string { return wordOrYAML(known.called(unquoted(text))) })
+	if len(all) == 1 {
+		return all[0]
+	}
+	return "[" + strings.Join(all, ", ") + "]"
 }
 
 func (l *Line) keysOfFault() (k keys) {

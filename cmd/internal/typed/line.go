@@ -23,12 +23,13 @@ type Line struct {
 	Verb    string
 	Subject string // of a fault, only if it is written as in a script
 
-	By, Drop, Citing, Of            []string
-	Set                             []Offer // in the typed order
-	Value, If, Against, For, Saying string
-	Title, Lasts, Procedure         string
-	Version                         int
-	NoConsent                       bool
+	By, Drop, Citing, Of        []string
+	Set                         []Offer  // in the typed order
+	If                          []string // all must hold
+	Value, Against, For, Saying string
+	Title, Lasts, Procedure     string
+	Version                     int
+	NoConsent                   bool
 
 	Sides  [][]string // whom a fault hits; only a partition has more than one
 	Detail string     // the value of the fault's DetailFlag
@@ -62,12 +63,14 @@ func (l *Line) isFault() bool { return !slices.Contains(terms.Verbs(), terms.Ver
 func (l *Line) is(verbs ...terms.Verb) bool { return slices.Contains(verbs, terms.Verb(l.Verb)) }
 
 func checkFlags(c *cli.Context) error {
-	for _, flag := range []string{"value", "if", "against", "for", "lasts"} {
+	for _, flag := range []string{"value", "against", "for", "lasts"} {
 		if c.IsSet(flag) && isBlank(c.String(flag)) {
 			return fmt.Errorf("--%s: missing value", flag)
 		}
 	}
 	switch verb := terms.Verb(c.Command.Name); {
+	case slices.ContainsFunc(c.StringSlice("if"), isBlank):
+		return errors.New("--if: missing value")
 	case verb == terms.VerbAmend && !c.IsSet("set") && !c.IsSet("drop"):
 		return errors.New("no changes specified\nUse --set TERM=VALUE or --drop TERM")
 	case !utf8.ValidString(Subject(c) + c.String("saying") + c.String("title")):
@@ -84,7 +87,7 @@ func (l *Line) readMove(c *cli.Context) (err error) {
 	n := l.known
 	flag := func(name string) string { return strings.TrimSpace(c.String(name)) }
 	l.Subject = l.subject(Subject(c))
-	l.Value, l.If = flag("value"), flag("if")
+	l.Value, l.If = flag("value"), console.Unique(console.NamesOf(c.StringSlice("if"), strings.TrimSpace))
 	l.For, l.Lasts = unquoted(flag("for")), unquoted(flag("lasts"))
 	l.Title, l.Saying = c.String("title"), c.String("saying")
 	if l.is(terms.VerbSay) { // a move has one text
@@ -111,8 +114,8 @@ func (l *Line) readMove(c *cli.Context) (err error) {
 		return nil
 	}
 	known := indexOf(n.terms())
-	l.Drop = unique(known.list(c.StringSlice("drop")...))
-	l.Citing = unique(known.list(c.StringSlice("citing")...))
+	l.Drop = console.Unique(known.list(c.StringSlice("drop")...))
+	l.Citing = console.Unique(known.list(c.StringSlice("citing")...))
 	return l.readOffers(known, c.StringSlice("set"))
 }
 

@@ -58,7 +58,7 @@ func (n Names) Makers(as string) (ids []string, err error) {
 		}
 		ids = append(ids, n.members(name)...)
 	}
-	return unique(ids), nil
+	return console.Unique(ids), nil
 }
 
 // checkWhole refuses an unknown word with which a capital's name begins, since a shell splits at spaces.
@@ -99,7 +99,7 @@ func wordsOf(all []name) (ids, names []string) {
 	for _, x := range all {
 		ids, names = append(ids, x.id), append(names, cmp.Or(x.other, x.id))
 	}
-	return unique(ids), unique(names)
+	return console.Unique(ids), console.Unique(names)
 }
 
 func (n Names) capitals() (all []name) {
@@ -144,12 +144,3 @@ func (n Names) terms() (all []name) {
 }
 
 func isBlank(s string) bool { return strings.TrimSpace(s) == "" }
-
-func unique(words []string) []string {
-	seen := map[string]bool{}
-	return slices.DeleteFunc(words, func(word string) bool {
-		isRepeat := seen[word]
-		seen[word] = true
-		return isRepeat
-	})
-}

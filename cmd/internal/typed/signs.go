@@ -57,7 +57,7 @@ func (x *index) signError(word, id string) error {
 
 // checkSigns checks the names of a move that were not found, before the parser gets them.
 func (l *Line) checkSigns() error {
-	plans := append([]string{l.If}, l.Of...)
+	plans := slices.Concat(l.If, l.Of)
 	articles := slices.Concat(l.Drop, l.Citing, l.Of, console.NamesOf(l.Set, func(x Offer) string { return x.Term }))
 	switch {
 	case l.is(terms.VerbPledge, terms.VerbUnpledge):

@@ -33,6 +33,7 @@ func RotateCommand(e *console.Env) *cli.Command {
 			case "certificate":
 				return rotateCertificate(e, c)
 			case "key":
+				e.WarnIgnored(c, "on a signing key", "ca", "valid")
 				return connect.AsCapital(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 					return rotateKey(ctx, e, c, s)
 				})(c)

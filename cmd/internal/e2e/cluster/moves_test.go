@@ -198,3 +198,18 @@ func TestFutureMove(t *testing.T) {
 	m.Do(0, "consent", "truce", "--as", "moscow")
 	harness.WantText(t, m.Do(0, "plan", "truce").Out, "truce v1: ADOPTED, IN FORCE")
 }
+
+func TestAMoveDropsNoFlagSilently(t *testing.T) {
+	t.Parallel()
+	m := harness.StartCluster(t)
+	joined := m.Do(2, "propose", "truce", "--set", "force=un,air=true", "--as", "london")
+	harness.WantText(t, joined.Stderr, `the single term "force"`)
+	m.Do(0, "propose", "exchange", "--as", "london")
+	m.Do(0, "propose", "truce", "--as", "london")
+	last := m.Do(0, "consent", "truce", "--as", "moscow", "--as", "kyiv")
+	harness.WantText(t, last.Stderr, `ignoring "moscow"`, "--as moscow,kyiv")
+	m.Do(0, "consent", "truce", "--as", "moscow", "--if", "exchange", "--if", "{consented: kyiv, to: truce}")
+	harness.WantText(t, m.Do(0, "plan", "truce").Out, "truce v1: OPEN")
+	m.Do(0, "consent", "exchange", "--as", "kyiv,moscow")
+	harness.WantText(t, m.Do(0, "plan", "truce").Out, "truce v1: ADOPTED")
+}

@@ -40,7 +40,13 @@ func UpDetached(t testing.TB, ids ...string) LocalCluster {
 // Try runs a command, and returns its output on one line. Unless the command says otherwise, it has time.
 func (m LocalCluster) Try(args ...string) (status int, output string) {
 	var out strings.Builder
-	line := append([]string{"parley", args[0], "--data", m.Folder, "--wait", Timeout.String()}, args[1:]...)
+	line := []string{"parley", args[0]}
+	for _, flag := range [][]string{{"--data", m.Folder}, {"--wait", Timeout.String()}} {
+		if !slices.Contains(args, flag[0]) {
+			line = append(line, flag...)
+		}
+	}
+	line = append(line, args[1:]...)
 	status = commands.Run(m.T.Context(), line, nil, &out, &out)
 	return status, strings.Join(strings.Fields(out.String()), " ")
 }
