@@ -5,10 +5,8 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"runtime"
 	"runtime/debug"
 	"sync"
-	"time"
 
 	"github.com/urfave/cli/v2"
 
@@ -83,9 +81,8 @@ func runStress(e *console.Env, c *cli.Context) error {
 		return err
 	}
 	play := func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) { return playOnRaft(ctx, e, s) }
-	cores := runtime.NumCPU()
 	if len(s.Parties)*len(s.Script) >= largeScript {
-		play, cores = oneAtATime(play), 1
+		play = oneAtATime(play)
 		if os.Getenv("GOMEMLIMIT") == "" {
 			_ = os.Setenv("GOMEMLIMIT", "192MiB") // for the worker; only a bad name could fail
 		}
@@ -99,7 +96,6 @@ func runStress(e *console.Env, c *cli.Context) error {
 		Seed: console.SeedOf(c, s.Scenario), Play: play, File: c.Args().First(),
 		Survives: survives, NoLonger: !wantsAll, SkipCostly: !wantsAll,
 		Progress: progress, Shortest: shortest,
-		Estimate: func(work time.Duration) { announceStress(e, work/time.Duration(cores)) },
 	}
 	if s.Original != nil {
 		o.Added, o.Original = s.Added, s.Original.Named()

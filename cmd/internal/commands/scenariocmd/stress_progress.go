@@ -6,16 +6,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/sim/report/text"
 )
-
-// announceStress says how long a search takes, if that is more than a minute.
-func announceStress(e *console.Env, estimate time.Duration) {
-	if estimate > time.Minute {
-		minutes := text.Count(int(estimate.Round(time.Minute).Minutes()), "minute")
-		e.PrintErr("stress: this will take roughly %s. Press Ctrl-C to stop and see the findings so far.", minutes)
-	}
-}
 
 // stressProgress shows a bar or, in a pipe, a line every 30 s: build servers end a job that stays silent.
 func stressProgress(e *console.Env) (set func(done, all int), shortest func(string), finish func()) {

@@ -13,15 +13,13 @@ func TestStressIsNotSilentInAPipe(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var told strings.Builder
 		e := &console.Env{Stderr: &told}
-		announceStress(e, time.Minute)
-		announceStress(e, 170*time.Second)
 		set, _, finish := stressProgress(e)
 		for quarters := range 2 {
 			set(quarters+1, 4)
 			time.Sleep(31 * time.Second) // of virtual time
 		}
 		finish()
-		want := "stress: this will take roughly 3 minutes. Press Ctrl-C to stop and see the findings so far.\nstress: 25 % done\nstress: 50 % done\n"
+		want := "stress: 25 % done\nstress: 50 % done\n"
 		if told.String() != want {
 			t.Errorf("got %q", &told)
 		}

@@ -221,7 +221,7 @@ func testPage(t *testing.T, repo, path, searchPath string) {
 }
 
 // progressLine matches what stress prints only on a slow machine.
-var progressLine = regexp.MustCompile(`(?m)^stress: (\d+ % done|this will take roughly .*)\n`)
+var progressLine = regexp.MustCompile(`(?m)^stress: \d+ % done\n`)
 
 // goEnv returns a setting of Go, such as GOPATH. The commands of a page need this value, because
 // they run with another HOME, which would change the setting.
