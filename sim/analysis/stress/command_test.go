@@ -67,7 +67,7 @@ func checkCommand(t *testing.T, file, printed string, base *sim.Report) {
 	}
 	page := text.NewPage(text.Options{Width: 1000})
 	heading := regexp.MustCompile(`WITH TH.*`).FindString(printed)
-	report.WordsIn(base.Scenario).Contrast(contrast.Of(base, run, now.ID)).Write(page, "  ", "AS WRITTEN", heading)
+	report.WordsIn(base.Scenario).Contrast(contrast.OfCauses(base, run, now.ID)).Write(page, "  ", "AS WRITTEN", heading)
 	wantText(t, printed, page.String())
 	if now.Version > 0 && now.Outcome != terms.Open && now.Outcome != terms.Vetoed {
 		wantText(t, printed, fmt.Sprintf("v%d %s on", now.Version, strings.ToUpper(string(now.Outcome))))

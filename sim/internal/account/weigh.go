@@ -126,6 +126,16 @@ func (d *difference) needed(all []loss) []loss {
 
 // fateWithout applies the record of the replay again, without some moves, and returns what becomes of the plan.
 func (d *difference) fateWithout(lost []loss) *terms.PlanView {
+	isLost := func(e *terms.Entry) bool {
+		return slices.ContainsFunc(lost, func(x loss) bool { return x.entry == e })
+	}
+	end := max(d.run.scenario.End(), d.run.report.EndedAt)
+	v, _ := StateWithout(d.book.charter, d.replay.Record, isLost, end).Plan(d.with.ID)
+	return &v
+}
+
+// StateWithout applies a record again, without some entries, and lets time pass until end.
+func StateWithout(charter *terms.Charter, record []terms.Entry, omits func(*terms.Entry) bool, end terms.Instant) *terms.State {
 	state := terms.New(terms.Options{NoHashes: true, NoReasonTexts: true})
 	apply := func(m terms.Move) {
 		if m.Capital != "" {
@@ -133,14 +143,11 @@ func (d *difference) fateWithout(lost []loss) *terms.PlanView {
 		}
 		state.Apply(&m)
 	}
-	for i := range d.replay.Record {
-		e := &d.replay.Record[i]
-		if !slices.ContainsFunc(lost, func(x loss) bool { return x.entry == e }) {
+	for i := range record {
+		if e := &record[i]; !omits(e) {
 			apply(e.Move)
 		}
 	}
-	charter, end := d.book.charter, max(d.run.scenario.End(), d.run.report.EndedAt)
 	apply(terms.Move{Conference: charter.Conference, Capital: charter.Capitals[0].ID, Verb: terms.VerbClock, Time: end})
-	v, _ := state.Plan(d.with.ID)
-	return &v
+	return state
 }

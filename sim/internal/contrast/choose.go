@@ -74,7 +74,7 @@ func (x *comparison) pickIfSwapped(p, q *pair) {
 // isRelevant reports whether a move can bear on the plan. Any plan can depend on a pledge or a departure.
 func (x *comparison) isRelevant(p *pair) bool {
 	m := p.either()
-	if isUnderAgreement(&m.Move) && !x.bothAdopt() {
+	if p.isIdle || isUnderAgreement(&m.Move) && !x.bothAdopt() {
 		return false
 	}
 	return m.Plan == x.plan || m.Plan == "" && m.Verb != terms.VerbSay

@@ -146,7 +146,19 @@ const (
 // Of compares two runs, which must both have the plan. Their scripts may differ in faults, lines and a few steps.
 // A brief report lacks the triggers. Of plays no run.
 func Of(base, changed *sim.Report, plan string) *Contrast {
+	return compare(base, changed, plan).contrast()
+}
+
+// OfCauses is like [Of], but leaves out the moves without which both runs would end as they do.
+// To find them, it applies the two records again.
+func OfCauses(base, changed *sim.Report, plan string) *Contrast {
 	x := compare(base, changed, plan)
+	x.markIdle()
+	return x.contrast()
+}
+
+func (x *comparison) contrast() *Contrast {
+	base, changed, plan := x.runs[Base].Report, x.runs[Changed].Report, x.plan
 	c := &Contrast{Plan: plan, Outcomes: [2]*account.Plan{x.runs[Base].outcome, x.runs[Changed].outcome}}
 	c.FirstEvent = firstOtherEvent(eventsOf(base, plan), eventsOf(changed, plan))
 	c.HitsOtherLeader = hitOtherLeaders(base, changed)

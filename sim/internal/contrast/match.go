@@ -23,6 +23,7 @@ type pair struct {
 	moves    [2]*move
 	isEdited bool
 	isChosen bool
+	isIdle   bool             // see markIdle
 	overtook [2][]*terms.Move // the moves that come before it only in that run
 }
 
