@@ -90,6 +90,7 @@ func (s *search) addFinding(x candidate, changes []Change) (confirmed bool, err 
 // finding returns the finding of a trial of the target's fault, which is the first of some.
 func (s *search) finding(run trial, changes []Change, faults ...faultfile.Fault) *Finding {
 	found := newFinding(s.kind, run, changes, faults...)
+	found.isToTheSecond = s.precision() == oneSecond
 	if found.Capital, found.CutOff = s.capital, s.side; s.kind == Cut {
 		found.Leader = faults[0].Capitals[0]
 	}
@@ -135,11 +136,11 @@ func (s *search) fixWinners(run trial, f faultfile.Fault, timeouts []faultfile.F
 // The others are timeouts. The test holds for the given run, which is that of all of them.
 func (s *search) shorten(run trial, faults []faultfile.Fault, test func(*sim.Report) bool) ([]faultfile.Fault, trial, error) {
 	if len(faults) == 1 && !s.onlyRaft {
-		if r := s.modelled(faults[0].Lasting(faults[0].For - terms.Minute)); r != nil && !test(r) {
+		if r := s.modelled(faults[0].Lasting(faults[0].For - s.precision())); r != nil && !test(r) {
 			return faults, run, nil
 		}
 	}
-	length, err := faultfile.Shortest(faults[0].For, func(length terms.Duration) (bool, error) {
+	length, err := faultfile.Shortest(faults[0].For, s.precision(), func(length terms.Duration) (bool, error) {
 		other, err := s.try(append([]faultfile.Fault{faults[0].Lasting(length)}, faults[1:]...)...)
 		if err != nil || !test(other.Report) {
 			return false, err

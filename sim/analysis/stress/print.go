@@ -149,7 +149,7 @@ func (r *Result) changes(equal ...*Finding) string {
 
 // length says how long a fault must last.
 func (f *Finding) length() string {
-	least := "more than " + (f.For - terms.Minute).Words()
+	var least string
 	switch {
 	case f.hasGap():
 		return f.For.Words() + " (or some longer durations)"
@@ -157,8 +157,10 @@ func (f *Finding) length() string {
 		return "exactly " + f.For.Words()
 	case f.For == terms.Minute:
 		least = "a minute or more"
-	case f.For%terms.Hour == 0:
+	case f.For%terms.Hour == 0 || f.isToTheSecond:
 		least = f.For.Words() + " or more"
+	default:
+		least = "more than " + (f.For - terms.Minute).Words()
 	}
 	return least + only(f.mostThatHarms() != 0, " (but at most "+f.UpTo.Words()+")")
 }

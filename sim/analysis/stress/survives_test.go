@@ -131,3 +131,25 @@ script:
 	wantText(t, r.Sentence(r.Findings[i]), "is also binding on South")
 	checkFinding(t, r.Findings[i], quickly)
 }
+
+func TestSurvivesCountsSeconds(t *testing.T) {
+	const file = `format: 2
+capitals: [arna, belo, cusk]
+procedure: {rule: unanimous, window: 80s}
+plans: {truce: {terms: {line: river}}}
+script:
+  - {at: 5s, propose: truce, by: arna}
+  - {at: 21s, consent: truce, by: [belo, cusk]}
+`
+	for seconds, fails := range map[terms.Duration]bool{64: false, 65: true, 90: true} {
+		for _, noLonger := range []bool{true, false} {
+			o := stress.Options{Seed: 1, Play: quickly, Survives: seconds, NoLonger: noLonger}
+			got := must(stress.Test(t.Context(), []byte(file), o)).Failure()
+			if fails {
+				wantText(t, got, "down for 1 minute and 5 seconds")
+			} else if got != "" {
+				t.Errorf("%s does no harm, but got %q", o.Survives, got)
+			}
+		}
+	}
+}

@@ -187,7 +187,7 @@ func (s *search) fault(start terms.Duration) (f faultfile.Fault, possible bool) 
 		f.Kind, f.Capitals, f.For, possible = scenarios.FaultIsolate, s.voters(), rest, rest > 0
 	}
 	if s.longest != 0 {
-		f.For = min(f.For, s.longest/terms.Minute*terms.Minute)
+		f.For = min(f.For, s.longest)
 	}
 	return f, possible
 }

@@ -117,11 +117,11 @@ func Expectation(plan string, o account.Outcome, more ...string) string {
 	return "{" + strings.Join(append(keys, more...), ", ") + "}"
 }
 
-// Shortest returns a length, in whole minutes, for which a test holds, while it does not for a minute
+// Shortest returns a length, in whole units, for which a test holds, while it does not for one unit
 // less. The test must hold for the given length. The result is 0 if it holds even then.
-func Shortest(length terms.Duration, holds func(terms.Duration) (bool, error)) (terms.Duration, error) {
-	tooShort := -terms.Minute
-	for try := length - terms.Minute; try > tooShort && try >= 0; try = tooShort + (length-tooShort)/(2*terms.Minute)*terms.Minute {
+func Shortest(length, unit terms.Duration, holds func(terms.Duration) (bool, error)) (terms.Duration, error) {
+	tooShort := -unit
+	for try := length - unit; try > tooShort && try >= 0; try = tooShort + (length-tooShort)/(2*unit)*unit {
 		ok, err := holds(try)
 		switch {
 		case err != nil:

@@ -45,7 +45,7 @@ func TestExpectation(t *testing.T) {
 
 func TestShortestBeginsAMinuteBelowTheGivenLength(t *testing.T) {
 	var tried []terms.Duration
-	got := must(Shortest(day, func(d terms.Duration) (bool, error) {
+	got := must(Shortest(day, terms.Minute, func(d terms.Duration) (bool, error) {
 		tried = append(tried, d)
 		return d >= day, nil
 	}))

@@ -86,7 +86,7 @@ func TestAWrongEditIsAnError(t *testing.T) {
 
 func TestShortest(t *testing.T) {
 	for least := range terms.Duration(40) {
-		got := must(Shortest(39*terms.Minute, func(d terms.Duration) (bool, error) { return d >= least*terms.Minute, nil }))
+		got := must(Shortest(39*terms.Minute, terms.Minute, func(d terms.Duration) (bool, error) { return d >= least*terms.Minute, nil }))
 		if got != least*terms.Minute {
 			t.Errorf("got %s, want %d minutes", got, least)
 		}
