@@ -164,6 +164,8 @@ type Change struct {
 	idle       bool          // the change cannot matter: see idleParts
 	answer     terms.Verb    // if a capital gives another answer: this answer
 	overrules  string        // the decision after the adoption that the change removes, such as "objection to an extension"; "" if it removes none
+	partOf     *Change       // the change that removes the whole step, if this one removes one of its capitals; can be nil
+	vote       *changedVote  // nil unless the change gives or removes an answer in a round
 }
 
 // phrase has the words before and after the variant of a change: "" and " had consented to it".

@@ -47,7 +47,8 @@ func (f *changeFinder) addAnswers() {
 				if f.policyOf(a.Capital) != nil {
 					policy = ", and had voted automatically instead"
 				}
-				f.addChangeBy(kind, []string{a.Capital}, "had not "+participles[a.Verb]+" "+f.versionName(r)+f.dayText(a.First)+policy, removal)
+				text := phrase{"had not " + participles[a.Verb] + " ", f.dayText(a.First) + policy}
+				f.addVote(kind, a.Capital, &changedVote{r, a.Time, text}, removal)
 			}
 			f.addOtherAnswers(r, a.Capital, a, removal)
 		}
@@ -104,7 +105,8 @@ func (f *changeFinder) addOtherAnswers(r *round, id string, answer *sim.Played, 
 		}
 		own = append(own, step)
 		anew := f.anew(id, terms.Move{Verb: verb, Plan: r.plan}, at, f.timeOf(r))
-		c := f.addChangeBy(KindPosition, []string{id}, "had "+participles[verb]+" "+f.versionName(r)+anew+instead+f.dayText(at), own...)
+		text := phrase{"had " + participles[verb] + " ", anew + instead + f.dayText(at)}
+		c := f.addVote(KindPosition, id, &changedVote{r, at, text}, own...)
 		if c.extent, c.answer = i+1, verb; len(edits) == 0 {
 			c.target = fmt.Sprintf("answer/%s/%d/%s/%s/", r.plan, r.version, r.stage, id)
 		}
@@ -160,21 +162,6 @@ func (f *changeFinder) planName(plan string) string {
 		return "it"
 	}
 	return f.words.Plan(plan)
-}
-
-// versionName names what the capitals vote on in a round, such as "version 2 of truce in stage 1".
-// It leaves out the version if the plan had only one, and the stage if the plan reached only one.
-func (f *changeFinder) versionName(r *round) string {
-	text := f.planName(r.plan)
-	if slices.ContainsFunc(f.roundsOf(r.plan), func(o *round) bool { return o.version != r.version }) {
-		if text = fmt.Sprintf("version %d", r.version); r.plan != f.view.ID {
-			text += " of " + f.planName(r.plan)
-		}
-	}
-	if slices.ContainsFunc(f.roundsOf(r.plan), func(o *round) bool { return o.stage != r.stage }) {
-		text += inStage(r.stage)
-	}
-	return text
 }
 
 // addUnreached adds changes for the stages that a plan did not reach, if more consent can lead to

@@ -7,6 +7,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/replay"
 )
 
 // evadesNo reports whether a changed run passes a stage only because a no misses it. That no counts without changes,
@@ -19,7 +20,7 @@ func (x *changeSearch) evadesNo(t *trial, r *sim.Report) bool {
 				continue
 			}
 			noes := x.outtimedNoes(t, r, &e)
-			for _, id := range slices.Concat(x.missedNoes(t, r, &e), x.lostNoes(t, r, &e)) {
+			for _, id := range slices.Concat(x.missedNoes(t, r, &e), x.lostNoes(t, r, &e), x.unmadeNoes(r, &e)) {
 				noes[id] = terms.Object
 			}
 			if len(noes) > 0 && !passesAgainst(r, &e, noes) {
@@ -72,6 +73,50 @@ func (x *changeSearch) lostNoes(t *trial, r *sim.Report, passed *terms.Event) (c
 		}
 	}
 	return capitals
+}
+
+// unmadeNoes returns the capitals that do not answer the text that an event passes, and whose policies say no to it
+// in the same run without faults. A policy whose node is down, or never gets the text, leaves no move for lostNoes.
+func (x *changeSearch) unmadeNoes(r *sim.Report, passed *terms.Event) (capitals []string) {
+	if planOf(x.base, passed.Plan).Agreement != nil || !replay.HasFaults(r.Scenario) {
+		return nil
+	}
+	answers := lastAnswers(r, passed)
+	var silent []string
+	for _, p := range r.Scenario.Parties {
+		if p.Policy != nil && answers[p.Capital] == nil {
+			silent = append(silent, p.Capital)
+		}
+	}
+	if len(silent) == 0 {
+		return nil
+	}
+	faultless, err := replay.Faultless(x.ctx, r.Scenario, r)
+	if err != nil { // the scenario has just been played, so the search is cancelled
+		return nil
+	}
+	answers = lastAnswers(faultless, passed)
+	for _, id := range silent {
+		if m := answers[id]; m != nil && m.Policy && account.PositionOf(m.Verb) == terms.Object {
+			capitals = append(capitals, id)
+		}
+	}
+	return capitals
+}
+
+// lastAnswers returns, by capital, the last answer of a run in the vote on the version that an event passes.
+// A veto of an earlier version is such an answer if it still stands.
+func lastAnswers(r *sim.Report, passed *terms.Event) map[string]*sim.Played {
+	answers := map[string]*sim.Played{}
+	vetoes := planOf(r, passed.Plan).Vetoes
+	for m, version := range countedMoves(r, passed.Plan) {
+		isOwn := func(v terms.VetoView) bool { return v.Capital == m.Capital }
+		stands := version < passed.Version && m.Verb == terms.VerbVeto && slices.ContainsFunc(vetoes, isOwn)
+		if stands || version == passed.Version && m.IsAnswer() && !m.Fate.AfterVote {
+			answers[m.Capital] = m
+		}
+	}
+	return answers
 }
 
 // isKeptFromVote reports whether a fault keeps a move out of its vote. It may still count for the agreement.

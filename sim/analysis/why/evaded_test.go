@@ -140,3 +140,26 @@ script:
 		}
 	}
 }
+
+func TestAPolicysVetoThatAFaultKeepsOutIsProtected(t *testing.T) {
+	const file = `format: 2
+capitals: {north: {}, isle: {}, south: {policy: {replies_in: 2d, red_lines: [{buffer: LIMIT}]}}}
+terms: {buffer: {choice: [wide, narrow]}}
+procedure: {rule: majority, veto: [south], window: 5d}
+plans: {truce: {terms: {buffer: wide}}}
+script:
+  - {at: day 2, propose: truce, by: isle}
+  - {at: day 3, object: truce, by: north}
+  - {FAULT: south, for: 7d}
+`
+	for _, fault := range []string{"at: day 1, crash", "at: day 3, crash", "at: day 1, isolate", "at: day 3, isolate"} {
+		for limit, want := range map[string]bool{"wide": false, "narrow": true} {
+			text := strings.NewReplacer("LIMIT", limit, "FAULT", fault).Replace(file)
+			flips := flipsOf(explain(t, testPlayer{t: t}, text, why.Options{Limit: 50}))
+			isListed := slices.Contains(flips, "North had consented to it instead of objecting (day 3)")
+			if len(flips) == 0 || isListed != want {
+				t.Errorf("%s, red line %s: got %q", fault, limit, flips)
+			}
+		}
+	}
+}

@@ -72,7 +72,7 @@ func (f *changeFinder) limitsFor(plan string) *planLimits {
 	}
 	for _, c := range f.changes {
 		if c.overrules != "" {
-			l.holders = union(l.holders, c.Capitals[0])
+			l.holders = union(l.holders, c.Capitals...)
 		}
 	}
 	return l
@@ -167,7 +167,9 @@ func (f *changeFinder) allCrossedBy(view *terms.PlanView, changes []*Change) (al
 	}
 	for _, c := range changes {
 		if c.overrules != "" {
-			add(limit{c.Capitals[0], c.overrules, false})
+			for _, id := range c.Capitals {
+				add(limit{id, c.overrules, false})
+			}
 		}
 	}
 	return all

@@ -34,7 +34,7 @@ func (f *changeFinder) addScript() {
 // addOmissions adds a change for each capital of a step: the capital does not make the move of this
 // step. There is no such change for a proposal. The verbs "do", "confirm" and "extend" get such a
 // change only if objections can lead to the goal. For amendments, see addTexts. For answers, see
-// addAnswers.
+// addAnswers. A joint denunciation also gets one change for all its capitals.
 func (f *changeFinder) addOmissions(step int, s *scenarios.Step) {
 	m, kind := s.Move, KindMove
 	switch m.Verb {
@@ -47,14 +47,23 @@ func (f *changeFinder) addOmissions(step int, s *scenarios.Step) {
 	case terms.VerbPledge, terms.VerbUnpledge:
 		kind = KindPledge
 	}
-	for _, id := range s.By {
-		c := f.addChangeBy(kind, []string{id}, "had not "+participles[m.Verb]+f.subjectOf(m)+f.dayOfStep(step), removeFromStep(step, id))
+	text := "had not " + participles[m.Verb] + f.subjectOf(m) + f.dayOfStep(step)
+	add := func(capitals []string, removal edit) *Change {
+		c := f.addChangeBy(kind, capitals, text, removal)
 		if m.Term != "" {
 			c.Terms = []string{m.Term}
 		}
 		if m.Verb == terms.VerbDenounce {
 			c.overrules = "decision to denounce the agreement"
 		}
+		return c
+	}
+	var joint *Change
+	if m.Verb == terms.VerbDenounce && len(s.By) > 1 {
+		joint = add(s.By, removeKey("script", strconv.Itoa(step)))
+	}
+	for _, id := range s.By {
+		add([]string{id}, removeFromStep(step, id)).partOf = joint
 	}
 }
 

@@ -152,7 +152,8 @@ func pairsOf(singles []*trial) (pairs iter.Seq2[*Change, *Change], n Tried) {
 			isDecision := ranks[a.Kind] == 0
 			for _, b := range all[i+1:] {
 				fit := (isDecision || ranks[b.Kind] == 0) && !strings.HasPrefix(a.target, b.target) && !strings.HasPrefix(b.target, a.target)
-				if fit && leftOutAt(a, b) > level && !yield(a, b) {
+				isOneChange := a.partOf != nil && a.partOf == b.partOf && len(a.partOf.Capitals) == 2
+				if fit && !isOneChange && leftOutAt(a, b) > level && !yield(a, b) {
 					return
 				}
 			}
