@@ -56,6 +56,8 @@ type Network struct {
 	Expelled []string // ids of the expelled capitals, whether they run or not
 	Leader   string   // id of the capital that leads and reaches a quorum; "" if there is none
 
+	BlockedElection *BlockedElection // nil unless old configurations keep a quorum from electing a leader
+
 	broken    map[[2]string]bool // pairs of capitals, in both orders, between which messages do not arrive
 	simulated bool
 	impaired  map[string][]api.Fault // see Impaired
@@ -94,6 +96,7 @@ func (c *Client) probe(ctx context.Context, m *members) *Network {
 			n.Leader, raftTerm = id, x.RaftTerm
 		}
 	}
+	c.findBlockedElection(ctx, n, m)
 	return n
 }
 
@@ -179,8 +182,11 @@ func (n *Network) CanLead(id string) bool {
 func (n *Network) HasQuorum() bool { return slices.ContainsFunc(n.Running, n.CanLead) }
 
 // CanElect reports whether there is a leader, or waiting may bring one. Raft elects no capital
-// whose log lacks a committed entry, even if no other reaches a quorum.
+// whose log lacks a committed entry, even if no other reaches a quorum. See also BlockedElection.
 func (n *Network) CanElect() bool {
+	if n.BlockedElection != nil {
+		return false
+	}
 	return n.Leader != "" || slices.ContainsFunc(n.Running, func(id string) bool { return n.CanLead(id) && !n.behind(id) })
 }
 

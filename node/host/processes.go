@@ -264,7 +264,7 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 				`"parley restore FILE --data %s". To start over with an empty record, add --fresh, `+
 				"or delete the file %q in each node's directory", child.Quote(c.Folder), FoundedFile)
 		}
-		if lost := lostMajority(machines); len(lost) > 0 {
+		if lost := client.lostAndNeeded(ctx, machines); len(lost) > 0 {
 			return fmt.Errorf("%d of %d nodes have lost their record: %s. Without them, no leader can be elected. "+
 				`To continue with the other nodes' record, run "parley down --data %s", `+
 				`then "parley restore %[4]s --data %[4]s --without %[5]s", and then "parley up --data %[4]s"`,
@@ -321,6 +321,16 @@ func storageErrors(machines []Machine) error {
 		return nil
 	}
 	return errors.Join(errs...)
+}
+
+// lostAndNeeded returns the capitals that have lost their record, if no leader can be elected without them.
+func (c *Client) lostAndNeeded(ctx context.Context, machines []Machine) []string {
+	if slices.ContainsFunc(machines, func(x Machine) bool { return x.lost }) {
+		if b := c.Network(ctx).BlockedElection; b != nil && b.NeedsRestore() {
+			return b.Lost
+		}
+	}
+	return lostMajority(machines)
 }
 
 // lostMajority returns the capitals that have lost their record, if the others are no majority of

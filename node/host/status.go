@@ -70,6 +70,8 @@ type ConferenceStatus struct {
 
 	ClocksOff node.ClocksOff `json:"clocks_off,omitzero"` // the clocks that differ from the time of the conference
 
+	BlockedElection *BlockedElection `json:"blocked_election,omitempty"` // see Network.BlockedElection
+
 	Voters   int `json:"-"` // how many capitals vote in Raft; all capitals, if no node knows it
 	Answered int `json:"-"` // how many of them have answered
 
@@ -121,6 +123,7 @@ type Machine struct {
 	address  string   // host:port at which the client has asked it
 	unsaved  string   // see api.Status.Unsaved
 	lost     bool     // see node.Stats.Lost
+	lastTerm uint64   // Raft term of the entry at LastIndex; 0 unless findBlockedElection has read it
 	lastMove uint64   // log index of the last move in the state that has StateHash
 	voters   []string // ids of the capitals that vote in Raft, as far as this capital knows
 
@@ -304,6 +307,7 @@ func (st *ConferenceStatus) HasMajority() bool {
 // count takes the capitals and the numbers of the voters from the list of members.
 func (st *ConferenceStatus) count(m *members, n *Network) {
 	st.Capitals, st.Network, st.VotersKnown = m.machines, n, m.inRecord
+	st.BlockedElection = n.BlockedElection
 	voters := n.Voters
 	if len(voters) == 0 {
 		voters = n.Members

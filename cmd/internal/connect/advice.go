@@ -32,15 +32,38 @@ func (s *Session) DownAdvice(down ...string) string {
 	return strings.Join(advice, ". ")
 }
 
-// DownText names the nodes that are not responding, and says what to do. It is "" if all respond.
+// DownText names the nodes that are not responding, and says what to do. It is "" if all respond,
+// unless a blocked election needs a restore.
 func (s *Session) DownText(n *host.Network) string {
 	switch {
 	case len(n.Running) == 0: // then nobody has said who the members are
 		return s.DownAdvice(n.Down...) + ".\n"
 	case len(n.Down) > 0:
-		return "Down: " + console.And(n.Down) + ". " + s.DownAdvice(n.Down...) + ".\n"
+		return "Down: " + console.And(n.Down) + ". " + s.DownAdvice(n.Down...) + ".\n" + s.RestoreText(n)
 	}
-	return ""
+	return s.RestoreText(n)
+}
+
+// RestoreText says how to end a blocked election after the loss of disks. A restore can lose moves, so the text
+// is "" while healing the links may be enough.
+func (s *Session) RestoreText(n *host.Network) string {
+	b := n.BlockedElection
+	if b == nil || b.BrokenLinks || len(b.Down)+len(b.Lost) == 0 {
+		return ""
+	}
+	when := "To continue with the other nodes' record"
+	if len(b.Down) == 1 {
+		when = "If " + b.Down[0] + "'s disk is lost"
+	} else if len(b.Down) > 1 {
+		when = "If the disks of " + console.And(b.Down) + " are all lost"
+	}
+	without := child.Quote(strings.Join(slices.Concat(b.Down, b.Lost), ","))
+	if s.Folder == "" || s.hasRemoteNodes() {
+		return fmt.Sprintf("%s, stop all nodes, and restore them with --without %s; see \"parley restore --help\".\n",
+			when, without)
+	}
+	return fmt.Sprintf(`%s, run "parley down --data %s", then "parley restore %[2]s --data %[2]s --without %[3]s", `+
+		`and then "parley up --data %[2]s".`+"\n", when, child.Quote(s.Folder), without)
 }
 
 // MissingAdvice says what to do about capitals that have no directory in the cluster's directory.

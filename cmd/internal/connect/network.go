@@ -41,6 +41,9 @@ func QuorumText(n *host.Network) string {
 
 // whyNoLeader explains a network that has a quorum, but no leader.
 func whyNoLeader(n *host.Network) string {
+	if n.BlockedElection != nil {
+		return n.BlockedElection.String()
+	}
 	candidates := console.And(console.Those(n.Running, n.CanLead))
 	if n.CanElect() {
 		return "no leader has been elected yet, possibly because of broken links: " +
@@ -161,6 +164,8 @@ func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
 			cause += ". " + s.LineAdvice(n)
 		}
 		return cause
+	case n.BlockedElection != nil:
+		return strings.TrimRight(whyNoLeader(n)+".\n"+s.LinesText(n)+s.DownText(n), ".\n")
 	case slices.Contains(n.Down, capital):
 		return "no response from " + capital + ". " + s.DownAdvice(n.Down...)
 	case n.CutOff(capital):

@@ -249,7 +249,8 @@ export class Network {
       const voters = run.capitals.filter((_, c) => run.votes(c, reach.t)).length;
       const apart = run.capitals.flatMap((c, i) => (!reach.record.includes(i) && roles[i][0] !== DOWN && roles[i][0] !== EXPELLED ? [c.name] : []));
       const relayed = run.capitals.flatMap((c, i) => (run.votes(i, reach.t) && reach.record.includes(i) && !reach.majority.includes(i) ? [c.name] : []));
-      if (!reach.majority.length) parts.push(`No quorum: too few of the ${voters} voting nodes are connected. ` +
+      if (reach.blocked) parts.push(reach.blocked);
+      else if (!reach.majority.length) parts.push(`No quorum: too few of the ${voters} voting nodes are connected. ` +
         `Moves cannot be committed.`);
       else if (!apart.length && !relayed.length && !voteless.length) parts.push("All running nodes can reach a quorum.");
       if (reach.majority.length && apart.length) parts.push(`${and(apart)} cannot reach a quorum.`);

@@ -38,6 +38,12 @@ func TestLivePageSaysWhoIsCutOff(t *testing.T) {
 	l.SetNetwork(isolated(""), at.Add(1e9))
 	p.Await(`!document.body.innerText.includes("Separated by") && ![...document.querySelectorAll(".party")].some((card) => card.textContent.includes("no quorum"))`)
 
+	l.SetBlockedElection("Start kyiv.", at.Add(1e9))
+	p.Await(`document.querySelector(".notice.trouble").textContent.includes("No leader can be elected")`)
+	p.Await(`document.querySelector(".machine-state").textContent.includes("Start kyiv.")`)
+	l.SetBlockedElection("", at.Add(1e9))
+	p.Await(`!document.body.innerText.includes("No leader can be elected")`)
+
 	// With full disks, machines lose their leader, although all lines work.
 	for _, c := range run.Scenario.Charter.Capitals {
 		l.SetStatus(c.ID, Machine{Answers: true, Role: "Follower", RaftTerm: 3, DiskError: c.ID == "moscow"}, at.Add(2e9))

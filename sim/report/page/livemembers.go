@@ -39,6 +39,21 @@ func (l *Live) showMembers(voters, expelled []string, at time.Time) {
 	l.add(t, nil, part)
 }
 
+// SetBlockedElection tells the page that a connected quorum could elect no leader at a certain time. The notice
+// says why, and what to do. An empty notice ends that state.
+func (l *Live) SetBlockedElection(notice string, at time.Time) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.observe(at, func() {
+		if notice == l.blocked {
+			return
+		}
+		l.blocked = notice
+		t := l.raftTime(at)
+		l.add(t, nil, &happenings{Reach: []filmReach{l.reach(t)}})
+	})
+}
+
 // placesOf returns the places of those capitals that the page has, in order.
 func (l *Live) placesOf(ids []string) (places []int) {
 	for c := range l.capitals {

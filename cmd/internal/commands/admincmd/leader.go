@@ -26,7 +26,7 @@ func noLeader(s *connect.Session, st *host.ConferenceStatus) string {
 	switch {
 	case !st.HasMajority():
 		return strings.TrimSpace("the cluster has no leader. " + s.NoMajority(st) + "\n" + lines)
-	case lines == "":
+	case lines == "" && n.BlockedElection == nil:
 		return ""
 	}
 	return strings.TrimSpace("the cluster has no leader. " + connect.QuorumText(n) + lines + s.DownText(n))

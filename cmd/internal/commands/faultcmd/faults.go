@@ -120,9 +120,13 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 	connect.NoteFault(e, s, note, f, n)
 	text := done + "\n" + expelledText(n, f) + connect.QuorumText(n) + s.LinesText(n) + s.ImpairedText(n) +
 		connect.StorageText(n.Machines()) + s.DownText(n)
-	return e.Output(c, map[string]any{"fault": kind, "leader_before": f.Leader, "leader": n.Leader, "quorum": n.HasQuorum(),
+	result := map[string]any{"fault": kind, "leader_before": f.Leader, "leader": n.Leader, "quorum": n.HasQuorum(),
 		"can_record": console.Those(n.Running, n.CanRecord), "cut_off": console.Those(n.Running, n.CutOff),
-		"down": append([]string{}, n.Down...)}, e.Wrap(c, text))
+		"down": append([]string{}, n.Down...)}
+	if n.BlockedElection != nil {
+		result["blocked_election"] = n.BlockedElection
+	}
+	return e.Output(c, result, e.Wrap(c, text))
 }
 
 // conferenceForFaults returns the conference, if all its capitals allow faults.

@@ -156,3 +156,58 @@ func TestOneNextStepInEachState(t *testing.T) {
 		moves.Wait()
 	}
 }
+
+// blockElection leaves cora and dunmore running, two of three voters. Cora does not know that dunmore votes.
+func blockElection(t *testing.T) harness.LocalCluster {
+	m := harness.UpDetached(t, "alba", "brenn", "cora")
+	m.Want(0, "admit dunmore --as alba --role mediator --new-folder "+filepath.Join(m.Folder, "dunmore"))
+	m.Want(0, "admit dunmore --as brenn,cora")
+	m.Want(0, "expel brenn --as cora")
+	m.Want(0, "crash cora")
+	m.Want(0, "restart dunmore")
+	m.Eventually(0, "status", "3 of 4 voting nodes")
+	m.Want(0, "expel brenn --as alba,dunmore")
+	m.Eventually(0, "status", "2 of 3 voting nodes")
+	m.Want(0, "say before --as dunmore") // so dunmore has the last configuration
+	m.Want(0, "crash alba")
+	m.Want(0, "restart cora")
+	return m
+}
+
+const blockedCause = "leader can be elected: cora missed a change of members, and cannot vote for dunmore"
+
+func TestABlockedElectionNamesTheNodeToStart(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m := blockElection(t)
+	for line, status := range map[string]int{
+		"status": 0, "restart cora": 0, "crash alba": 0, "leader": 3, "record": 3, "say hello --as dunmore": 3,
+	} {
+		m.Eventually(status, line, blockedCause, `To start alba, run "parley restart`, "If alba's disk is lost")
+	}
+	m.Eventually(0, "status --json", `"blocked_election"`)
+	m.Eventually(0, "crash alba --json", `"blocked_election"`)
+	m.Want(0, "crash brenn dunmore") // they forget what is committed
+	m.Eventually(0, "restart brenn dunmore", blockedCause)
+	m.Want(0, "restart")
+	m.Want(0, "say after --as cora")
+}
+
+func TestABlockedElectionNamesTheRestore(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m := blockElection(t)
+	mustSucceed(t, os.RemoveAll(filepath.Join(m.Folder, "alba", "data")))
+	m.Eventually(0, "restart", blockedCause, "The record is lost on alba", "--without alba")
+	advice := m.Eventually(0, "status", blockedCause, "To continue with")
+	_, advice, _ = strings.Cut(advice, "To continue with")
+	for _, command := range regexp.MustCompile(`"parley ([^"]+)"`).FindAllStringSubmatch(advice, 3) {
+		args := strings.Fields(command[1])
+		if args[0] == "up" {
+			args = append(args, "--detach")
+		}
+		harness.RunParley(t, 0, args...)
+	}
+	m.Want(0, "say after --as alba")
+	m.Want(0, "record", "“before”", "“after”")
+}
