@@ -13,7 +13,7 @@ func politicalState(s *State) string {
 		left = append(left, s.capitals[i].left)
 	}
 	plans := Encode(func(c *Codec) {
-		c.format = 3
+		c.format = len(formats) - 1
 		for _, p := range s.plans {
 			c.plan(p)
 		}
