@@ -295,7 +295,7 @@ script:
   - {at: 1h, propose: deal, by: b}
   - {at: 2h, hold: [[a, b], [a, c], [a, d], [a, e]], settle: false}
   - {at: 2h, consent: deal, by: a, settle: false}
-  - {at: 3h, crash: a}
+  - {at: 2h, crash: a}
   - {at: 4h, consent: deal, by: c}
   - {at: 5h, release: [[a, b], [a, c], [a, d], [a, e]]}
   - {at: 6h, restart: a}
@@ -475,14 +475,15 @@ func TestLostAnswer(t *testing.T) {
 }
 
 func TestTimelineOrder(t *testing.T) {
-	// The step at 1d does not wait until the proposal is recorded. Even so, the items of the
+	// The proposal is committed only when its entry gets through, at 1d. Even so, the items of the
 	// timeline must be in the order of their times.
 	r := play(t, parseScript(t, `
 script:
   - {at: 0h, chair: c}
   - {at: 1h, say: The line works, by: a}
-  - {at: 2h, propose: deal, by: a, settle: false}
-  - {at: 1d, slow: {link: [d, e], by: 1ms}}
+  - {at: 2h, cut: {from: c, to: [a, b, d, e]}, only: entries, settle: false}
+  - {at: 2h, propose: deal, by: a}
+  - {at: 1d, heal: everything}
   - {at: 2d, say: Good morning, by: b}
 `), sim.Options{})
 	moves := 0

@@ -305,7 +305,7 @@ script:
   - {at: 2h, hold: `+c.hold+`, settle: false}
   - {at: 2h, consent: deal, by: a, settle: false}
 `+strings.Repeat("  - {at: 2h, release: {from: b, to: c}, settle: false}\n", c.wait)+`
-  - {at: 3h, crash: a}
+  - {at: 2h, crash: a}
   - {at: 4h, heal: everything}
   - {at: 6h, restart: a}
   - {at: 7h, say: I am back, by: a}
