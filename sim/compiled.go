@@ -138,7 +138,7 @@ func (p *Program) runnerIn(m *memory, seed int64, o Options) *runner {
 	})
 	w := &direct{env: &r.env, machines: &r.machines, recorder: &r.recorder, grouped: true}
 	r.moves.reuse(m.moves)
-	r.agenda.reserve(2*len(s.Script) + len(s.Expect))
+	r.agenda.reserve(2 * len(s.Script))
 	for i := range s.Charter.Capitals {
 		c := newCapital(s, i, seed)
 		c.machine = &directMachine{world: w, capital: c}

@@ -26,9 +26,9 @@ func (rp *reporter) judgeQuorum() {
 	rep.NoQuorum = isStuck || rep.Voteless != nil
 }
 
-// hasWorkingQuorum reports whether the nodes have a leader, and can commit all that is due now.
-func (rp *reporter) hasWorkingQuorum() bool {
-	return rp.machines.leader() != "" && !rp.hasMissedDeadline(rp.now) && !rp.failsToCommit()
+// hasWorkingQuorum reports whether the nodes have a leader, and can commit all that is due by a time.
+func (rp *reporter) hasWorkingQuorum(at terms.Instant) bool {
+	return rp.machines.leader() != "" && !rp.hasMissedDeadline(at) && !rp.failsToCommit()
 }
 
 // hasMissedDeadline reports whether a deadline up to some time has not taken effect, because no node could record it.
