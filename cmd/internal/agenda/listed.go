@@ -10,15 +10,17 @@ import (
 // Listed returns the plans that all capitals can read: all but the working plans that no listed plan names.
 func Listed(s *scenarios.Scenario) []scenarios.Plan {
 	listed := &scenarios.Scenario{Plans: slices.DeleteFunc(slices.Clone(s.Plans), func(p scenarios.Plan) bool { return p.Working })}
-	follow := Rewriter{Condition: func(c *terms.Condition) {
-		for _, id := range []string{c.Plan, c.To, c.Violated, s.PlanOfStep(c.Step)} {
+	list := func(ids ...string) {
+		for _, id := range ids {
 			if p := s.Plan(id); p != nil && listed.Plan(id) == nil {
 				listed.Plans = append(listed.Plans, *p)
 			}
 		}
-	}}
+	}
+	follow := Rewriter{Condition: func(c *terms.Condition) { list(c.Plan, c.To, c.Violated, s.PlanOfStep(c.Step)) }}
 	for i := 0; i < len(listed.Plans); i++ { // the list can grow
 		follow.Draft(listed.Plans[i].Draft)
+		list(listed.Plans[i].Draft.Replaces...)
 	}
 	return listed.Plans
 }

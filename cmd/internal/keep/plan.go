@@ -11,6 +11,7 @@ import (
 func plan(d *terms.Draft, zone terms.Zone) (m mapping) {
 	m.add("title", word(d.Title))
 	m.add("procedure", word(d.Procedure))
+	m.add("replaces", words(d.Replaces))
 	m.add("terms", settings(d.Terms))
 	m.add("starts", moment(d.Starts, zone))
 	m.add("requires", listOf(d.Requires, condition))

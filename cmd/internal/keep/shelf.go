@@ -34,10 +34,13 @@ func plansOf(acts []act, charter *terms.Charter, written []scenarios.Plan) *scen
 	return &s.Scenario
 }
 
-// complete adds the plans that the conditions of others name.
+// complete adds the plans that others replace, or name in their conditions.
 func (s *shelf) complete() {
 	for i := 0; i < len(s.Plans); i++ { // the list can grow
 		s.needFor(conditionsOf(&s.Plans[i].Draft)...)
+		for _, id := range s.Plans[i].Draft.Replaces {
+			s.need(id)
+		}
 	}
 }
 
@@ -76,4 +79,22 @@ func conditionsOf(d *terms.Draft) []terms.Condition {
 		all = append(all, step.Requires...)
 	}
 	return all
+}
+
+// leaveOutBadReplacements leaves out the proposals whose "replaces" could make the file invalid, as a cycle would:
+// those that the rules refused, and unrecorded ones that name a plan which nobody had proposed.
+func leaveOutBadReplacements(acts []act) {
+	isProposed := map[string]bool{}
+	isUnknown := func(id string) bool { return !isProposed[id] }
+	for i, a := range acts {
+		if a.move == nil || a.move.Draft == nil || a.isLeftOut {
+			continue
+		}
+		if old := a.move.Draft.Replaces; len(old) > 0 && !a.counted() {
+			acts[i].isLeftOut = a.entry != nil || slices.ContainsFunc(old, isUnknown)
+		}
+		if !acts[i].isLeftOut {
+			isProposed[a.move.Plan] = true
+		}
+	}
 }

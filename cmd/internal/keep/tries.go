@@ -98,7 +98,22 @@ func (all tries) address(acts []act) {
 		if a.move != nil && all[a.move.Plan] != nil {
 			acts[i].move = all.addressed(a.move, all.at(a.move.Plan, length, a.move.Version))
 		}
+		if a.move != nil && a.move.Draft != nil {
+			acts[i].move = all.replacingLastTries(*acts[i].move)
+		}
 	}
+}
+
+// replacingLastTries lets a proposal name the agreements that it replaces by their ids in the file.
+func (all tries) replacingLastTries(m terms.Move) *terms.Move {
+	m.Draft = new(*m.Draft)
+	m.Draft.Replaces = slices.Clone(m.Draft.Replaces)
+	for i, id := range m.Draft.Replaces {
+		if of := all[id]; of != nil {
+			m.Draft.Replaces[i] = of[len(of)-1].id
+		}
+	}
+	return &m
 }
 
 func (all tries) addressed(typed *terms.Move, to *try) *terms.Move {

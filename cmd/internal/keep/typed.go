@@ -56,6 +56,7 @@ func Cluster(record []terms.Entry, noted []notes.Note, written []scenarios.Plan)
 	for i, a := range s.acts {
 		s.acts[i].isLeftOut = a.isLeftOut || charter.Rules().HasOpenAgenda() && a.isRefusedByAgenda()
 	}
+	leaveOutBadReplacements(s.acts)
 	t := &Typed{LeftOut: s.refused, stopped: s.stopped, end: s.end, state: state, file: plansOf(s.acts, charter, written)}
 	t.noteEnds(tries, declare(t.file, s.acts))
 	reader := scenarios.NewWords(&t.file.Charter, t.file.Plans, incidentsIn(s.acts)...)

@@ -49,6 +49,7 @@ func (l *Line) PlanEdits() (edits []scenarios.Edit) {
 	set(word(l.Title), "title")
 	set(wordOrYAML(l.Lasts), "lasts")
 	set(word(l.Procedure), "procedure")
+	set(oneOrList(l.Replaces), "replaces")
 	return edits
 }
 

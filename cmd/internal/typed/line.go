@@ -28,6 +28,7 @@ type Line struct {
 	If                          []string // all must hold
 	Value, Against, For, Saying string
 	Title, Lasts, Procedure     string
+	Replaces                    []string
 	Version                     int
 	NoConsent                   bool
 
@@ -71,6 +72,8 @@ func checkFlags(c *cli.Context) error {
 	switch verb := terms.Verb(c.Command.Name); {
 	case slices.ContainsFunc(c.StringSlice("if"), isBlank):
 		return errors.New("--if: missing value")
+	case slices.ContainsFunc(c.StringSlice("replaces"), isBlank):
+		return errors.New("--replaces: missing value")
 	case verb == terms.VerbAmend && !c.IsSet("set") && !c.IsSet("drop"):
 		return errors.New("no changes specified\nUse --set TERM=VALUE or --drop TERM")
 	case !utf8.ValidString(Subject(c) + c.String("saying") + c.String("title")):
@@ -106,6 +109,15 @@ func (l *Line) readMove(c *cli.Context) (err error) {
 	}
 	if len(l.By) > 1 && l.NoConsent {
 		return errors.New("--no-consent requires a single capital in --as")
+	}
+	if c.IsSet("replaces") {
+		l.Replaces = console.Unique(indexOf(n.plans()).list(c.StringSlice("replaces")...))
+		if len(l.Replaces) == 0 {
+			return errors.New("--replaces: missing value")
+		}
+		if slices.Contains(l.Replaces, l.Subject) {
+			return fmt.Errorf("--replaces: plan %q cannot replace itself\nPropose the new plan under a new id", l.Subject)
+		}
 	}
 	if c.IsSet("of") {
 		l.Of = indexOf(n.plans(), n.terms()).list(c.StringSlice("of")...)
