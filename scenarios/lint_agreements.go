@@ -94,6 +94,26 @@ func (p *linter) whyNoDelay(s *Step) string {
 	return ""
 }
 
+// whyNoReplacement returns why a step's proposal will certainly be refused for what it replaces, or "".
+func (p *linter) whyNoReplacement(s *Step) string {
+	plan := p.scenario.Plan(s.Move.Plan)
+	if s.Move.Verb != terms.VerbPropose || plan == nil {
+		return ""
+	}
+	own := p.scenario.Charter.Procedure(plan.Draft.Procedure)
+	for _, id := range plan.Draft.Replaces {
+		other := p.scenario.Charter.Procedure(p.scenario.Plan(id).Draft.Procedure)
+		switch {
+		case own.Name != other.Name && len(own.Binds)+len(other.Binds) > 0:
+			return plan.ID + " cannot replace " + id + `, because one of their procedures has "binds"; ` +
+				"give both plans the same procedure"
+		case s.At != nil && s.At.Max < p.proposed[id]:
+			return plan.ID + " replaces " + id + ", which must be adopted first; propose " + plan.ID + " later"
+		}
+	}
+	return ""
+}
+
 // containsNot reports whether a condition, or a condition inside it, has "not: true". Such a
 // condition can hold before anything has happened.
 func containsNot(c *terms.Condition) bool {

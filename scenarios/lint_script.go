@@ -34,7 +34,7 @@ func (p *linter) lintScript(values []value) {
 		if s.Others != nil {
 			by = by[:1]
 		}
-		if why := cmp.Or(p.refusal(s.Move, by), p.whyNoDelay(s)); why != "" {
+		if why := cmp.Or(p.refusal(s.Move, by), p.whyNoDelay(s), p.whyNoReplacement(s)); why != "" {
 			if s.Move.Verb == terms.VerbVeto {
 				why += "; a member without a veto can vote no with object: " + WriteText(s.Move.Plan)
 			}

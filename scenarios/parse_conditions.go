@@ -237,7 +237,7 @@ func (p *parser) stateCondition(is, x value, c terms.Condition, known []string) 
 			if plan := p.scenario.Plan(c.Plan); plan != nil {
 				choices = stateChoices(known, p.stageNames(plan))
 			}
-			p.problem(state.pos, state.path, p.suggest(state, known), "%s cannot be %s; expected %s",
+			p.problem(state.pos, state.path, p.suggestState(state, known), "%s cannot be %s; expected %s",
 				x.text, quote(state.text), choices)
 		} else if state.text == string(Failed) && !slices.Contains(p.stageNames(p.scenario.Plan(c.Plan)), state.text) {
 			states = words(failures)

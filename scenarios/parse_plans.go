@@ -29,11 +29,40 @@ func (p *parser) plans(v value) {
 	for i, e := range entries {
 		draft := &p.scenario.Plans[i].Draft
 		p.agreement(draft, p.wholePlans[i])
+		draft.Replaces = p.replacedPlans(e.key, p.wholePlans[i].at("replaces"))
 		proposal := terms.Move{Verb: terms.VerbPropose, Plan: e.key, Draft: draft}
 		if why := proposal.Malformed(); why != nil && len(p.problems) == 0 { // after a problem, the draft can be incomplete
 			p.reject(v.keyOf(e), "this plan cannot be proposed: %s", why.Reason)
 		}
 	}
+}
+
+// replacedPlans reads the key "replaces" of a plan. It reports a cycle at the last of its plans in the file.
+func (p *parser) replacedPlans(successor string, v value) (ids []string) {
+	for _, x := range v.asList() {
+		switch old := p.findPlan(x); {
+		case old == nil:
+		case old.ID == successor:
+			p.reject(x, `plan %q cannot replace itself; name an earlier plan, or give it "replaces: []"`, successor)
+		case slices.Contains(ids, old.ID):
+			p.reject(x, "plan %q is listed twice; remove one", old.ID)
+		case p.succeeds(old, successor, map[string]bool{}):
+			p.reject(x, `plans %q and %q would replace each other; remove "replaces" from the one that is adopted first`,
+				old.ID, successor)
+		default:
+			ids = append(ids, old.ID)
+		}
+	}
+	return ids
+}
+
+// succeeds reports whether a plan replaces another, directly or through plans that are not seen yet.
+func (p *parser) succeeds(plan *Plan, other string, seen map[string]bool) bool {
+	seen[plan.ID] = true
+	p.addWork(plan.Pos, len(plan.Draft.Replaces)+len(p.scenario.Plans))
+	return slices.ContainsFunc(plan.Draft.Replaces, func(id string) bool {
+		return id == other || !seen[id] && p.succeeds(p.scenario.Plan(id), other, seen)
+	})
 }
 
 // procedureOf returns the name of a plan's procedure. If the file has only one procedure, the plan

@@ -1,6 +1,7 @@
 package scenarios_test
 
 import (
+	"fmt"
 	"reflect"
 	"strings"
 	"testing"
@@ -67,5 +68,67 @@ func TestWording(t *testing.T) {
 	}
 	if s.Basis != "The limits are hypotheses." {
 		t.Errorf("the basis is %q", s.Basis)
+	}
+}
+
+const succession = `format: 2
+capitals: [north, south]
+procedures:
+  talks: {rule: unanimous}
+  staged: {stages: [{name: replaced, rule: unanimous}, {rule: unanimous}]}
+  council: {rule: majority, binds: [north, south]}
+script: [{at: day 2, propose: truce, by: north}, {at: day 5, propose: peace, by: north}]
+plans:
+  truce: {procedure: talks, terms: {zone: 5}}
+`
+
+func TestReplaces(t *testing.T) {
+	const pact = "\n  The Pact: {based_on: truce, replaces: truce}"
+	for peace, want := range map[string][]string{
+		"{based_on: truce, replaces: [truce, The Pact]}": {"truce", "the-pact"},
+		"{based_on: the-pact}":                           {"truce"},
+		"{based_on: the-pact, replaces: []}":             nil,
+	} {
+		s, err := scenarios.Parse("-", []byte(succession+"  peace: "+peace+pact))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := s.Plan("peace").Draft.Replaces; !reflect.DeepEqual(got, want) {
+			t.Errorf("%s replaces %q, want %q", peace, got, want)
+		}
+	}
+}
+
+func TestMistakesWithReplaces(t *testing.T) {
+	const others = "\n  a: {based_on: truce, replaces: b}\n  b: {based_on: truce, replaces: peace}"
+	for rest, want := range map[string]string{
+		"replaces: truse}":                         `did you mean "truce"?`,
+		"supersedes: truce}":                       `did you mean "replaces"?`,
+		"replaces: peace}":                         "cannot replace itself",
+		"replaces: [truce, truce]}":                "listed twice",
+		"replaces: a}" + others:                    "would replace each other",
+		"requires: {plan: truce, is: replaced}}":   `use "expired"`,
+		"replaces: truce, procedure: council}":     "give both plans the same procedure",
+		"}\nexpect: [{plan: truce, is: replaced}]": "can never be replaced",
+	} {
+		s, err := scenarios.Parse("-", []byte(succession+"  peace: {based_on: truce, "+rest))
+		got := fmt.Sprint(err)
+		if err == nil {
+			got = fmt.Sprint(s.Warnings)
+		}
+		if !strings.Contains(got, want) {
+			t.Errorf("%s: got %s, want %q", rest, got, want)
+		}
+	}
+}
+
+func TestAStageCalledReplacedWins(t *testing.T) {
+	s, err := scenarios.Parse("-", []byte(succession+"  peace: {procedure: staged, replaces: truce}\n"+
+		"expect: [{plan: truce, is: replaced}, {plan: peace, is: replaced}]"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if state, stage := s.Expect[0], s.Expect[1]; !state.Replaced || stage.Replaced || stage.Stage != "replaced" {
+		t.Errorf("got %q and %q", state.Text, stage.Text)
 	}
 }

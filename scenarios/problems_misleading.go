@@ -42,6 +42,7 @@ func (p *parser) checkPlanKeysInSet(id string, set value) {
 		}
 		switch {
 		case t == nil || sets(plan.Draft.Terms, t.ID) || plan.Draft.LastsTerm == t.ID:
+		case key == "replaces" && p.scenario.Plan(e.value.text) == nil: // it names no plan, so it is an ordinary term
 		case slices.Contains(keysOf["procedure"], key):
 			p.doubt(set.keyOf(e), "%q is read as a new term, because amendments cannot change the procedure; rename the term, "+
 				"or set %q in the procedure", e.key, key)

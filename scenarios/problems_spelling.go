@@ -251,6 +251,7 @@ var meanings = []struct {
 	{"lasts", []string{"duration", "length", "until", "expires", "ends"}},
 	{"starts", []string{"begins", "from", "start", "effective"}},
 	{"steps", []string{"phases", "duties", "obligations", "tasks"}},
+	{"replaces", []string{"supersedes", "succeeds", "overrides", "repeals"}},
 	{"horizon", []string{"end", "until", "length"}},
 	{"window", []string{"deadline", "timeout", "days"}},
 	{"members", []string{"voters", "parties", "capitals"}},

@@ -74,6 +74,11 @@ func (r judge) comparePlan(e *scenarios.Expectation, facts *FindingFacts) (bool,
 			status = string(p.Agreement.Status)
 			after := statusSince(p).Sub(r.scenario.Start)
 			ok = p.Agreement.Status == e.Agreement && (e.Within == nil || after <= *e.Within)
+			if end := p.Agreement.Facts.Ending; end != nil && end.ReplacedBy != "" {
+				status = "replaced by " + end.ReplacedBy
+			} else if e.Replaced {
+				ok = false
+			}
 			if e.Within != nil {
 				when = " after " + after.String()
 			}
