@@ -10,10 +10,11 @@ import (
 // its terms.Agreement.
 type agreement struct {
 	terms.Agreement
-	endPassed bool // its last date has passed, but a condition may keep it in force: see lastEnd
-	steps     []*step
-	endedWith string         // the capital that went out when the agreement collapsed, if one did
-	violated  map[string]int // by capital: the number of its violations
+	endPassed  bool // its last date has passed, but a condition may keep it in force: see lastEnd
+	steps      []*step
+	endedWith  string         // the capital that went out when the agreement collapsed, if one did
+	replacedBy string         // the plan that replaced it, if one did
+	violated   map[string]int // by capital: the number of its violations
 
 	proposed terms.Moment              // the proposed extension: a duration or a date; zero: none
 	answers  map[string]terms.Position // by capital: its answer to an extension

@@ -512,6 +512,9 @@ func (g *generator) move(c *terms.Charter, w *world) terms.Move {
 		m.Draft = &terms.Draft{Title: "T", Procedure: c.Procedures[g.upTo(len(c.Procedures)-1)].Name, Terms: g.text()}
 		g.agreement(m.Draft, m.Plan, ids, voters)
 		g.focusDraft(m.Draft, voters)
+		if p != nil && p.agreement != nil && g.chance(30) {
+			m.Draft.Replaces = []string{p.ID}
+		}
 		m.NoConsent = g.chance(15)
 	case terms.VerbAmend:
 		t := g.pickOne(termIDs)

@@ -90,7 +90,8 @@ func (w *world) follow() {
 		first := func(change func(*plan, counting) bool) bool {
 			return slices.ContainsFunc(w.plans, func(p *plan) bool { return p.hasAgreement() && change(p, counts) })
 		}
-		again = w.closeFirst(counts) || w.enterIntoForce(counts) || first(w.changeStep) || first(w.endIfRunOut) || first(w.extendEarly)
+		again = w.closeFirst(counts) || w.enterIntoForce(counts) || first(w.changeStep) || first(w.endIfRunOut) ||
+			w.replace() || first(w.extendEarly)
 	}
 	for _, p := range w.plans {
 		if p.hasAgreement() {
