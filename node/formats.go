@@ -39,18 +39,17 @@ var (
 // refusedFormat marks a reply or a receipt that leads to ErrMustUpgrade. It is never in the record.
 const refusedFormat terms.Refusal = "must-upgrade"
 
-// newestFormat returns the highest format that this program reads and this conference can have. Only a
-// charter brings format.OwnWords, so no other conference waits for its members to read that.
-func (n *Node) newestFormat() int { return max(format.Vouching, n.fsm.Format()) }
-
 // commonFormat returns the highest format that new entries may have: the lowest that a member reads.
-// But once the record has a vouch, it stays. A member that goes back then is cut off anyway, and must
-// not be able to switch off what the others rely on.
+// But once the record has format.Vouching or a later one, that stays. A member that goes back then is
+// cut off anyway, and must not be able to switch off what the others rely on.
 func (n *Node) commonFormat() int {
-	common := n.newestFormat()
-	if n.fsm.Format() >= format.Vouching || n.cfg.Programs == nil {
-		return common
+	if len(n.membersBelow(format.Newest)) == 0 {
+		return format.Newest
 	}
+	if recorded := n.fsm.Format(); recorded >= format.Vouching {
+		return recorded
+	}
+	common := format.Vouching // only a charter brings format.OwnWords
 	for _, id := range n.otherMembers() {
 		reads, _ := n.cfg.Programs.Reads(id)
 		common = min(common, reads)
@@ -89,9 +88,9 @@ func (n *Node) refreshFormats(ctx context.Context) {
 	n.cfg.Programs.Refresh(ctx, n.otherMembers())
 }
 
-// awaitUpgrades calls refreshFormats as long as some member is not known to read all formats.
-func (n *Node) awaitUpgrades(ctx context.Context) {
-	if len(n.membersBelow(n.newestFormat())) > 0 {
+// awaitUpgrades calls refreshFormats as long as some member is not known to read a format.
+func (n *Node) awaitUpgrades(ctx context.Context, needed int) {
+	if len(n.membersBelow(needed)) > 0 {
 		n.refreshFormats(ctx)
 	}
 }

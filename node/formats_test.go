@@ -76,6 +76,7 @@ func TestVouchingBeginsWithTheLastUpgradeAndStays(t *testing.T) {
 		c, programs := clusterWithPrograms(t, "a", "b", "c")
 		defer c.stop()
 		programs["a"].reads.Clear()
+		replacement := terms.Move{Verb: terms.VerbPropose, Plan: "peace", Draft: &terms.Draft{Replaces: []string{"truce"}}}
 		for i, step := range []struct {
 			reads, want int
 			move        terms.Move
@@ -83,8 +84,12 @@ func TestVouchingBeginsWithTheLastUpgradeAndStays(t *testing.T) {
 			{format.Oldest, format.Oldest, statement("old words")},
 			{format.Calendar, format.Calendar, inMonths()},
 			{format.Oldest, format.Oldest, statement("c has gone back")},
-			{format.Newest, format.Vouching, statement("all are upgraded")},
+			{format.OwnWords, format.Vouching, statement("all can vouch")},
 			{format.Oldest, format.Vouching, statement("c goes back too late")},
+			{format.Newest, format.Newest, statement("all are upgraded")},
+			{format.OwnWords, format.Vouching, statement("c goes back before a replacement")},
+			{format.Newest, format.Newest, replacement},
+			{format.OwnWords, format.Replacing, statement("c goes back after it")},
 		} {
 			programs["a"].reads.Store("c", step.reads)
 			c.submit("a", step.move)

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/parley-sim/parley/node/internal/fault"
+	"github.com/parley-sim/parley/node/internal/format"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -144,7 +145,7 @@ func (n *Node) learnNumber(ctx context.Context) bool {
 	}
 	s.numberKnown, s.lastNumber, s.conference = true, a.Number, a.Conference
 	n.leaderHistory.set(a.History)
-	n.awaitUpgrades(ctx) // a capital that has just started may not have met all others
+	n.awaitUpgrades(ctx, format.Vouching) // a capital that has just started may not have met all others
 	return true
 }
 

@@ -33,7 +33,7 @@ PARTS = {
     "value": "kind:text flag:bool choice:text quantity:int duration:int set:text*",
     "draft": """title:text procedure:text terms:setting* requires:condition* lasts:int lasts_term:text collapses_after:int
         2+ starts:moment longest_of:lifetime* notice:int extended_by:body? verified_by:body? excludes_after:int
-        collapses_within:int steps:step* 3+ excludes_within:int""",
+        collapses_within:int steps:step* 3+ excludes_within:int 6+ replaces:text*""",
     "condition": """all:condition* any:condition* consented:text* to:text pledged:text by_at_least:int by:text*
         total_at_least:int plan:text is:text test:test? 2+ step:text bound:text* violated:text times:int not:bool""",
     "test": "term:text op:text values:value*",
@@ -53,7 +53,7 @@ class Changed(Exception):
 class Reader:
     """Reads values from data that begins with a line such as "parley submission 4"."""
 
-    def __init__(self, data: bytes, name: str, formats: range) -> None:
+    def __init__(self, data: bytes, name: str, formats: tuple[int, ...]) -> None:
         self.data = data
         self.at = data.index(b"\n") + 1
         self.format = int(data[: self.at].removeprefix(f"parley {name} ".encode()))
@@ -140,7 +140,7 @@ class Record:
 
     def add(self, entry: dict[str, Any]) -> None:
         data = entry["submission"]
-        reader = Reader(data, "submission", range(1, 5))
+        reader = Reader(data, "submission", (1, 2, 3, 4, 6))
         submission = reader.read("submission")
         signed = data[: reader.at]
         signature = reader.read("bytes")
@@ -209,11 +209,11 @@ class Record:
 def read_backup(data: bytes) -> Record:
     head, _, rest = data.partition(b"\n")
     info = json.loads(head)
-    if info["format"] != "parley-backup" or info["version"] not in (3, 4):
-        raise ValueError("it is not a version 3 or 4 backup")
+    if info["format"] != "parley-backup" or info["version"] not in (3, 4, 5):
+        raise ValueError("it is not a version 3, 4 or 5 backup")
     if sha256(rest[:-32]).digest() != rest[-32:]:
         raise ValueError("its checksum is wrong")
-    reader = Reader(rest[:-32], "snapshot", range(2, 4))
+    reader = Reader(rest[:-32], "snapshot", (2, 3, 4))
     entries = reader.read("snapshot")["entries"]
     reader.end()
     if not entries:

@@ -14,7 +14,7 @@ import (
 	"github.com/parley-sim/parley/node/storage"
 )
 
-// DataFormat is the format of a new data folder. It rises to guardedDataFormat before the folder holds
+// DataFormat is the format of a new data folder. It rises (see dataFormatFor) before the folder holds
 // something that an earlier release would misread. Folders of the first release are converted when
 // their capital starts. Folders with any other format are refused and not changed.
 const DataFormat = 4
@@ -58,10 +58,10 @@ func ensureOwner(folder, conference, capital string) error {
 		return fmt.Errorf("%w: this file identifies the data directory's capital and format. "+
 			"If you have a correct copy of the file, put the copy at this path. Otherwise, rename %s and keep it. "+
 			"Then start this node again to fetch the record from the others", err, folder)
-	case o.Format != DataFormat && o.Format != guardedDataFormat && o.Format > firstDataFormat:
-		return fmt.Errorf("%s: %w: its format is %d, and this version reads formats 1, 2, %d and %d. Nothing was changed; "+
+	case o.Format > newestDataFormat, o.Format > firstDataFormat && o.Format < DataFormat:
+		return fmt.Errorf("%s: %w: its format is %d, and this version reads formats 1, 2 and %d to %d. Nothing was changed; "+
 			"use the version that wrote the directory",
-			folder, ErrOtherFormat, o.Format, DataFormat, guardedDataFormat)
+			folder, ErrOtherFormat, o.Format, DataFormat, newestDataFormat)
 	case o.Conference != conference || o.Capital != capital:
 		return fmt.Errorf(`%s: %w: it belongs to %s in cluster %s, not to %s in cluster %s. Correct "data" in config.json`, folder, ErrOtherData, o.Capital, o.Conference, capital, conference)
 	}

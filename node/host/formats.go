@@ -11,7 +11,6 @@ import (
 	"net/http"
 	"path/filepath"
 	"sync"
-	"sync/atomic"
 
 	"github.com/hashicorp/raft"
 
@@ -22,18 +21,29 @@ import (
 	"github.com/parley-sim/parley/node/wire"
 )
 
-// guardedDataFormat is the format of a data folder that the releases e3f340bc and bbdb4205 must
-// refuse, because one of them would skip some of its entries.
-const guardedDataFormat = 5
+// The formats of data folders that earlier releases must refuse.
+const (
+	guardedDataFormat   = 5 // release e3f340bc or bbdb4205 would skip some of its entries
+	replacingDataFormat = 6 // it has entries of format.Replacing, which releases up to 0.15.0 cannot read
+	newestDataFormat    = replacingDataFormat
+)
 
-// dataFormatOf returns the format that a data folder with these stores needs. Entries that need no
-// more than the capital's charter file do no harm: a release that cannot read that file does not start.
+// dataFormatFor returns the lowest format of a data folder that may hold entries of a format. Entries that need
+// no more than the capital's charter file do no harm: a release that cannot read that file does not start.
+func dataFormatFor(entryFormat, charterFormat int) int {
+	switch {
+	case entryFormat <= charterFormat:
+		return DataFormat
+	case entryFormat < format.Replacing:
+		return guardedDataFormat
+	}
+	return replacingDataFormat
+}
+
+// dataFormatOf returns the format that a data folder with these stores needs.
 func dataFormatOf(stores storage.Stores, charter *terms.Charter) (int, error) {
 	highest, err := highestFormat(stores)
-	if highest > format.OfCharter(charter) {
-		return guardedDataFormat, err
-	}
-	return DataFormat, err
+	return dataFormatFor(highest, format.OfCharter(charter)), err
 }
 
 // highestFormat returns the highest format of the entries in the log and in the latest snapshot.
@@ -69,18 +79,21 @@ func highestFormat(stores storage.Stores) (highest int, err error) {
 	return highest, nil
 }
 
-// guardData raises the format of the data folder if its content needs that. Otherwise it changes
+// guardData raises the format of the data folder if its content needs that. It also changes
 // the stores so that they raise it before they take such content.
 func (h *Host) guardData(charter *terms.Charter) error {
 	g := &dataGuard{file: filepath.Join(h.config.DataFolder(), ownerFile), harmless: format.OfCharter(charter), lost: h.stores.Lost}
-	if err := readJSON(g.file, &g.owner); err != nil || g.owner.Format == guardedDataFormat {
+	if err := readJSON(g.file, &g.owner); err != nil || g.owner.Format == newestDataFormat {
 		return err
+	}
+	h.stores.Log, h.stores.Snapshots = &guardedLog{h.stores.Log, g}, &guardedSnapshots{h.stores.Snapshots, g}
+	if g.owner.Format == guardedDataFormat { // no release that opens such a folder skips an entry
+		return nil
 	}
 	highest, err := highestFormat(h.stores)
 	if err != nil {
 		return err
 	}
-	h.stores.Log, h.stores.Snapshots = &guardedLog{h.stores.Log, g}, &guardedSnapshots{h.stores.Snapshots, g}
 	return g.admit(highest)
 }
 
@@ -90,26 +103,26 @@ type dataGuard struct {
 	harmless int         // the highest format of entries that the folder can hold without that
 	lost     func() bool // see storage.Stores.Lost
 
-	mu     sync.Mutex // protects owner, and the file
-	owner  owner
-	raised atomic.Bool
+	mu    sync.Mutex // protects owner, and the file
+	owner owner
 }
 
 // admit prepares the folder for entries of a format.
 func (g *dataGuard) admit(needed int) error {
-	if needed <= g.harmless || g.raised.Load() {
-		return nil
-	}
 	g.mu.Lock()
 	defer g.mu.Unlock()
+	raised := g.owner
+	raised.Format = dataFormatFor(needed, g.harmless)
+	if raised.Format <= max(g.owner.Format, DataFormat) {
+		return nil
+	}
 	if g.lost != nil && g.lost() { // the path may lead into another folder
 		return errors.New("cannot upgrade the data directory's format: its data file was deleted, moved or replaced")
 	}
-	g.owner.Format = guardedDataFormat
-	if err := writeJSON(g.file, g.owner); err != nil {
+	if err := writeJSON(g.file, raised); err != nil {
 		return fmt.Errorf("cannot upgrade the data directory's format: %w", err)
 	}
-	g.raised.Store(true)
+	g.owner = raised
 	return nil
 }
 
@@ -122,7 +135,7 @@ func (l *guardedLog) StoreLog(entry *raft.Log) error { return l.StoreLogs([]*raf
 
 func (l *guardedLog) StoreLogs(entries []*raft.Log) error {
 	for _, entry := range entries {
-		if entry.Type == raft.LogCommand && !l.guard.raised.Load() {
+		if entry.Type == raft.LogCommand {
 			if err := l.guard.admit(format.Of(entry.Data)); err != nil {
 				return err
 			}
@@ -139,7 +152,7 @@ type guardedSnapshots struct {
 func (s *guardedSnapshots) Create(version raft.SnapshotVersion, index, raftTerm uint64, members raft.Configuration,
 	membersIndex uint64, transport raft.Transport) (raft.SnapshotSink, error) {
 	sink, err := s.SnapshotStore.Create(version, index, raftTerm, members, membersIndex, transport)
-	if err != nil || s.guard.raised.Load() {
+	if err != nil {
 		return sink, err
 	}
 	return &guardedSink{SnapshotSink: sink, guard: s.guard}, nil

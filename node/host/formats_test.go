@@ -13,9 +13,13 @@ import (
 )
 
 func TestTheDataFormatRisesOnlyWhenItMust(t *testing.T) {
-	entry := func(format int) func(storage.Stores) error {
+	entry := func(formats ...int) func(storage.Stores) error {
 		return func(s storage.Stores) error {
-			return s.Log.StoreLog(&raft.Log{Index: 1, Data: fmt.Appendf(nil, "parley submission %d\n", format)})
+			var logs []*raft.Log
+			for i, format := range formats {
+				logs = append(logs, &raft.Log{Index: uint64(i + 1), Data: fmt.Appendf(nil, "parley submission %d\n", format)})
+			}
+			return s.Log.StoreLogs(logs)
 		}
 	}
 	firstSnapshot := func(s storage.Stores) error {
@@ -37,6 +41,9 @@ func TestTheDataFormatRisesOnlyWhenItMust(t *testing.T) {
 		"a snapshot of the first release": {0, firstSnapshot, guardedDataFormat},
 		"months under edition 3":          {3, entry(3), DataFormat},
 		"later words under edition 3":     {3, entry(4), guardedDataFormat},
+		"a vouch under edition 5":         {5, entry(4), DataFormat},
+		"a replacement under edition 5":   {5, entry(6), replacingDataFormat},
+		"a replacement between vouches":   {3, entry(4, 6, 4), replacingDataFormat},
 	} {
 		for _, already := range []bool{false, true} { // true: an earlier release has stored it
 			h := &Host{config: &Config{Data: t.TempDir()}, stores: storage.Memory(), log: zap.NewNop()}

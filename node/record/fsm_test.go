@@ -324,3 +324,28 @@ func TestOnlyAVouchMakesARecordVouched(t *testing.T) {
 		t.Errorf("after a vouch: restored %v (%v), cloned %v", restored.Vouched(), err, f.Clone().Vouched())
 	}
 }
+
+func TestSnapshotsAndBackupsHaveTheLowestVersion(t *testing.T) {
+	f := testFSM(t, 0)
+	for i, change := range []func(*terms.Move){
+		func(*terms.Move) {},
+		func(m *terms.Move) { m.Vouch = f.Vouch() },
+		func(m *terms.Move) { // the rules refuse it, but it is in the record
+			m.Verb, m.Plan, m.Vouch = terms.VerbPropose, "peace", f.Vouch()
+			m.Draft = &terms.Draft{Replaces: []string{"truce"}}
+		},
+	} {
+		m := testMove(i)
+		change(&m)
+		applyMove(t, f, uint64(10+i), m)
+		var file bytes.Buffer
+		if err := f.Backup("a").Write(&file); err != nil {
+			t.Fatal(err)
+		}
+		backup, err := ReadBackup(&file)
+		snapshot := format.SnapshotVersion(snapshotOf(t, f))
+		if err != nil || snapshot != 2+i || backup.Info.Version != 3+i {
+			t.Errorf("snapshot %d and backup %d (%v), want %d and %d", snapshot, backup.Info.Version, err, 2+i, 3+i)
+		}
+	}
+}

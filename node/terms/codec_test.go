@@ -54,7 +54,7 @@ func fill(v reflect.Value, depth int) {
 
 // encodeLastFormat encodes a value in the last of its formats: see Codec.inSomeFormat.
 func encodeLastFormat(fields func(*Codec)) []byte {
-	c := &Codec{format: 3}
+	c := &Codec{format: len(formats) - 1}
 	fields(c)
 	return c.b
 }
@@ -231,6 +231,7 @@ func TestInvalidSubmissions(t *testing.T) {
 	}{
 		{nil, `it starts with "" instead of "parley submission 1"`},
 		{[]byte(`{"verb":"say"}`), `it starts with "{\"verb\":\"say\"}"`},
+		{replace("submission 1", "submission"), `it starts with "parley submission" instead`},
 		{replace("submission 1", "submission 5"), `cannot read the data: it starts with "parley submission 5" instead of "parley submission 1"; use the version that wrote it`},
 		{append(bytes.Clone(good), 0), "found 1 byte after the last field"},
 		{good[:len(good)-1], "a number is incomplete"},

@@ -45,6 +45,9 @@ type sighting struct {
 	saved   bool // this process has stored a sighting of the capital
 }
 
+// assumed is the time of a sighting that nobody has made: see ProgramOptions.Vouching.
+var assumed = time.Unix(0, 0).UTC()
+
 // programs has the last sighting of each capital.
 type programs struct {
 	opts ProgramOptions
@@ -63,7 +66,7 @@ func (p *programs) load(o ProgramOptions, log *zap.Logger) {
 	}
 	for _, id := range o.Vouching {
 		if _, seen := p.last[id]; !seen { // as a sighting, so that nodes of earlier releases are told; each true one is later
-			p.last[id] = sighting{Reads: format.Vouching, Seen: time.Unix(0, 0).UTC(), Says: true}
+			p.last[id] = sighting{Reads: format.Vouching, Seen: assumed, Says: true}
 		}
 	}
 }
@@ -134,7 +137,7 @@ func (p *programs) examine(ctx context.Context, capital, api string) (int, error
 // Reads implements node.Programs.
 func (w *Wire) Reads(capital string) (format int, seen bool) {
 	s, seen := w.programs.get(capital)
-	return max(s.Reads, w.programs.least()), seen
+	return max(s.Reads, w.programs.least()), seen && !s.Seen.Equal(assumed)
 }
 
 // Refresh implements node.Programs. For a capital that does not answer, the latest sighting counts,
