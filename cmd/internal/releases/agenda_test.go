@@ -6,7 +6,6 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/parley-sim/parley/node"
@@ -26,21 +25,15 @@ func testOpenAgenda(t *testing.T, release, present version) {
 	c.chair("kyiv")
 	now.do("backup -o b --data talks --wait 1m")
 	c.stop("london", os.Interrupt)
-	refuses := func(command, want string) {
-		t.Helper()
-		if _, errs, status := then.try(strings.Fields(command)...); status < 2 || !strings.Contains(errs, want) {
-			t.Errorf("parley %s: exit status %d, want a refusal with %q: %s", command, status, want, errs)
-		}
-	}
-	refuses("verify b", "upgrade Parley")
-	refuses("node --config talks/london/config.json", "use a newer version")
+	then.mustRefuse("verify b", "upgrade Parley")
+	then.mustRefuse("node --config talks/london/config.json", "use a newer version")
 
 	// With a charter that it can read, the release meets first the stored record, and then that of its peers.
 	file := c.path("london", "charter.json")
 	charter, err := os.ReadFile(file)
 	check(t, err)
 	check(t, os.WriteFile(file, bytes.Replace(charter, []byte(`"edition": 5`), []byte(`"edition": 3`), 1), 0o600))
-	refuses("node --config talks/london/config.json", "later version")
+	then.mustRefuse("node --config talks/london/config.json", "later version")
 	check(t, os.RemoveAll(c.path("london", "data")))
 	c.replace(release, "london")
 	c.mustRecord("kyiv", false)

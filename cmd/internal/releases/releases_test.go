@@ -59,6 +59,7 @@ func TestReleases(t *testing.T) {
 		all = slices.Delete(all, 1, len(all)-2) // leaves the first release and the last two
 		t.Run("mixed", func(t *testing.T) { testMixedWithLatest(t, release(t, latest), present) })
 	}
+	t.Run("replacement", func(t *testing.T) { testReplacement(t, release(t, "84f79736"), present) })
 	for _, line := range all {
 		commit, promise, _ := strings.Cut(line, " ")
 		t.Run(commit, func(t *testing.T) {
@@ -141,6 +142,14 @@ func (u user) do(words string, args ...string) string {
 		u.t.Fatalf("parley %s %q: exit status %d\n%s%s", words, args, status, out, errs)
 	}
 	return out
+}
+
+// mustRefuse runs a command that must fail with a message.
+func (u user) mustRefuse(command, want string) {
+	u.t.Helper()
+	if _, errs, status := u.try(strings.Fields(command)...); status < 2 || !strings.Contains(errs, want) {
+		u.t.Errorf("parley %s: exit status %d, want a refusal with %q: %s", command, status, want, errs)
+	}
 }
 
 // up starts a conference until the test ends, and returns a function that runs a command in it.
