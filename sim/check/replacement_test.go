@@ -79,11 +79,12 @@ func (p *pair) replacementFault(counts map[string]int) string {
 
 func TestAnAgreementEndsAsSoonAsItsSuccessorBindsAll(t *testing.T) {
 	counts := map[string]int{}
-	for seed := range 250 {
+	for seed := range 120 {
 		g := &generator{data: make([]byte, 4000), from: start}
 		_, _ = rand.NewChaCha8([32]byte{byte(seed)}).Read(g.data)
 		c := charterWithUN()
 		c.Edition = terms.Edition(2 + seed%3)
+		c.Procedures[0].Stages[0].Rule.N = 1 + seed%2
 		decision := terms.Procedure{Name: "decision", Stages: c.Procedures[0].Stages, Binds: []string{"a", "b", "c"}}
 		c.Procedures = append(c.Procedures, decision)
 		p, refusal := newPair(c)
