@@ -60,7 +60,7 @@ func (p *Proof) describeText(g *page, t *Text) {
 
 // conductText returns sentences about who has signed what became of an agreement, and what is not proved of it.
 func (p *Proof) conductText(w report.Words, t *Text) []string {
-	return slices.Concat(p.absenceText(w, t), findingText(w, t), p.extensionText(w, t))
+	return slices.Concat(p.absenceText(w, t), findingText(w, t), p.extensionText(w, t), p.replacementText(w, t))
 }
 
 // findingText names who is behind each verified report that counts: the accuser alone can be enough for the rule.
@@ -94,6 +94,10 @@ func (p *Proof) wordsAtEnd(charter *terms.Charter, label func(string) string) re
 		e.Move.Plan, e.Move.Text, e.Result.Events = label(e.Move.Plan), "", slices.Clone(e.Result.Events)
 		for i := range e.Result.Events {
 			e.Result.Events[i].Plan = label(e.Result.Events[i].Plan)
+		}
+		if e.Move.Draft != nil {
+			e.Move.Draft = new(*e.Move.Draft)
+			e.Move.Draft.Replaces = labels(e.Move.Draft.Replaces, label)
 		}
 		w.Book().Take(&e)
 	}

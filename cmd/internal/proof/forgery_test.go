@@ -167,7 +167,7 @@ func randomRecord(t *testing.T, r *rand.Rand) *conference {
 func (c *conference) write(log []signed) []byte {
 	state := terms.New(terms.Options{Verify: func(*terms.Submission, []byte) bool { return true }})
 	info := record.BackupInfo{Format: "parley-backup", Version: 3, Conference: "three", Capital: "kyiv", Index: indexOf(len(log) - 1), RaftTerm: 1}
-	form, entries := "parley snapshot 2", []raft.Log{}
+	var entries []raft.Log
 	for i := range log {
 		state.ApplyAll(&log[i].Submission)
 		b, err := log[i].Encode()
@@ -175,14 +175,17 @@ func (c *conference) write(log []signed) []byte {
 			c.t.Fatal(err)
 		}
 		if entries = append(entries, raft.Log{Index: indexOf(i), Term: 1, Data: b}); log[i].Moves[0].Vouch != nil {
-			form, info.Version = "parley snapshot 3", 4
+			info.Version = max(info.Version, 4)
+		}
+		if bytes.HasPrefix(b, []byte("parley submission 6\n")) {
+			info.Version = 5
 		}
 	}
 	sum := state.Hash()
 	hash := sum[:]
 	info.History, info.Sequence, info.Now, info.StateHash = state.History(), state.Sequence(), state.Now(), hex.EncodeToString(hash)
 	body := terms.Encode(func(codec *terms.Codec) {
-		codec.Form(form)
+		codec.Form(fmt.Sprint("parley snapshot ", info.Version-1))
 		codec.Fields(&info.Index, &info.RaftTerm, &hash)
 		terms.List(codec, &entries, func(l *raft.Log) { codec.Fields(&l.Index, &l.Term, &l.Data) })
 	})

@@ -76,7 +76,19 @@ func withExcerpts(a terms.Agreement) *terms.Agreement {
 	for i := range a.Reports {
 		a.Reports[i].Text = excerpt(a.Reports[i].Text)
 	}
+	if end := a.Facts.Ending; end != nil && end.ReplacedBy != "" {
+		a.Facts.Ending = new(*end)
+		a.Facts.Ending.ReplacedBy = planLabel(end.ReplacedBy)
+	}
 	return &a
+}
+
+// labels returns the label of each id.
+func labels(ids []string, label func(string) string) (all []string) {
+	for _, id := range ids {
+		all = append(all, label(id))
+	}
+	return all
 }
 
 // labelled returns a copy of conditions in which the ids of plans are labels: a proposer chooses them.

@@ -29,6 +29,7 @@ func (g *page) describeProvisions(d *terms.Draft) {
 // withLabels returns a copy of a draft with labels for its ids, and with excerpts of its titles.
 func withLabels(d terms.Draft) *terms.Draft {
 	d.Requires, d.LongestOf, d.Steps = labelled(d.Requires), slices.Clone(d.LongestOf), slices.Clone(d.Steps)
+	d.Replaces = labels(d.Replaces, planLabel)
 	for i, l := range d.LongestOf {
 		if l.While != nil {
 			d.LongestOf[i].While = &labelled([]terms.Condition{*l.While})[0]

@@ -22,6 +22,8 @@ type Text struct {
 	Until     terms.Instant `json:"until,omitzero"`
 	Bound     []string      `json:"bound"`
 
+	ReplacedBy string `json:"replaced_by,omitempty"` // the plan that replaced it, by the rules
+
 	// Each capital that counted as consenting to this version is in one of these lists.
 	Signed    []string `json:"signed_by"`            // it has consented, and vouches for this text and the rule
 	Unproven  []string `json:"unproven"`             // it has consented, but its signatures would fit another text or rule, too
@@ -95,6 +97,9 @@ func (p *Proof) text(v *vote, plan *terms.PlanView, words report.Words) Text {
 	}
 	for _, list := range []*[]Act{&t.Conditions, &t.Objected, &t.Removed, &t.Joined, &t.Denounced, &t.Comments, &t.ByGivenKey} {
 		*list = []Act{}
+	}
+	if end := plan.Agreement.Facts.Ending; end != nil {
+		t.ReplacedBy = end.ReplacedBy
 	}
 	t.denials = untakenDenials(plan, p.backup.Entries(), func(e *terms.Entry) bool { return p.act(e).GivenBy == nil })
 	p.readStages(&t)
