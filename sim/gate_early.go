@@ -22,7 +22,7 @@ func (g *gate) judgeEarly(p *pending) {
 			return earlier.Plan == m.Plan || earlier.Verb == terms.VerbPledge
 		}
 		isOnSameThing := earlier.Plan == m.Plan && earlier.Step == m.Step && !earlier.IsAnswer()
-		return isOnSameThing || answers(m, earlier)
+		return isOnSameThing || answers(m, earlier) || slices.Contains(g.unadopted(m), earlier.Plan)
 	}
 	isOfUnheardText := p.mayBeEarly && m.Version != 0 && m.Version < g.state.Version(m.Plan)
 	p.played.Early = isOfUnheardText || p.mayBeEarly && g.followsUnrecorded(p, canBeAwaited)

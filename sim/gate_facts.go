@@ -36,12 +36,37 @@ func (g *gate) planFacts(p *pending) hold.Plan {
 	if m.Verb == terms.VerbConfirm || m.Verb == terms.VerbObject && !m.IsAnswer() {
 		plan.AnsweredPending = g.followsUnrecorded(p, func(earlier *terms.Move) bool { return answers(m, earlier) })
 	}
+	if awaited := g.awaitedAdoptions(p); len(awaited) > 0 {
+		isOnAwaited := func(earlier *terms.Move) bool { return slices.Contains(awaited, earlier.Plan) }
+		plan.LacksAdoption, plan.AdoptionDelayed = true, !x.Reached && g.followsUnrecorded(p, isOnAwaited)
+	}
 	if !x.Accepted || x.AfterVote { // only then can the second sentence of the rule apply
 		plan.DutyPending = m.Step != "" && isPending(terms.VerbDo)
 		plan.LastText = g.lastTextOf(p)
 		plan.StageDelayed = g.lacksItsStage(m, plan.Progress)
 	}
 	return plan
+}
+
+// unadopted lists the plans that a move proposes to replace, and that are not adopted.
+func (g *gate) unadopted(m *terms.Move) []string {
+	if m.Draft == nil {
+		return nil
+	}
+	isAdopted := func(id string) bool { return slices.Contains(g.adopted, id) }
+	return slices.DeleteFunc(slices.Clone(m.Draft.Replaces), isAdopted)
+}
+
+// awaitedAdoptions is like unadopted, but returns nil if one of the plans has failed and no new proposal is pending.
+func (g *gate) awaitedAdoptions(p *pending) []string {
+	ids := g.unadopted(&p.played.Move)
+	for _, id := range ids {
+		proposes := func(earlier *terms.Move) bool { return earlier.Verb == terms.VerbPropose && earlier.Plan == id }
+		if g.progressOf(id).Phase == hold.Over && !g.followsUnrecorded(p, proposes) {
+			return nil
+		}
+	}
+	return ids
 }
 
 // cueOf returns the cue of a move. It is zero if the rehearsal says nothing of it.

@@ -72,6 +72,9 @@ func (g *gate) awaitedStage(p *pending) string {
 // awaitedBy returns the move that is to bring the cue of another, or nil.
 func (g *gate) awaitedBy(p *pending) *Played {
 	m, x := &p.played.Move, g.cueOf(p)
+	if old := g.unadopted(m); len(old) > 0 {
+		return g.lastMissing(p, func(q *pending) bool { return slices.Contains(old, q.played.Plan) })
+	}
 	lacksText := g.state.Version(m.Plan) < x.Version || g.meetsOtherText(p, &x)
 	if text := g.missingText(p); (!x.Accepted || x.AfterVote) && text != nil {
 		return text.played
@@ -106,6 +109,8 @@ func (g *gate) neverGotItsCue(p *pending) bool {
 	m, x := p.played, g.cueOf(p)
 	now := g.progressOf(m.Plan)
 	switch {
+	case x.Accepted && !m.Early && len(g.unadopted(&m.Move)) > 0:
+		return true
 	case now.Phase <= hold.Voting || m.Early:
 		return false
 	case m.Fate.Awaited != nil && now.Phase == hold.Over:

@@ -30,11 +30,13 @@ type Plan struct {
 	HasOtherText    bool // the step would count for another text than in the rehearsal
 	ProposalPending bool // matters only if a text before that of the cue was decided
 	AnsweredPending bool // the duty or report that the step confirms or contests is pending
+	LacksAdoption   bool // the step proposes to replace a plan that is not adopted yet, and still can be
 
 	// These matter only if the cue is not Accepted, or is AfterVote.
-	LastText     Text
-	DutyPending  bool // the step is about a duty, and a move that does a duty of the plan is pending
-	StageDelayed bool // only a later stage asks for the answer, and a fault has hindered the vote
+	LastText        Text
+	DutyPending     bool // the step is about a duty, and a move that does a duty of the plan is pending
+	AdoptionDelayed bool // with LacksAdoption: a move on that plan is pending
+	StageDelayed    bool // only a later stage asks for the answer, and a fault has hindered the vote
 }
 
 // Text says what faults have done to the last proposal or amendment that came due before a step.

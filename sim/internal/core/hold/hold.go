@@ -56,6 +56,8 @@ func byCue(step Step, cue Cue, plan Plan) Verdict {
 	hasNotHeard := step.HeardVersion != 0 && step.HeardVersion < cue.Version
 	concernsAgreement := cue.Phase > Voting || step.OnIncident
 	switch {
+	case plan.LacksAdoption && cue.Accepted:
+		return Wait
 	case step.KeepsText && plan.HasOtherText && plan.Phase != Over:
 		return Wait
 	case plan.Version < cue.Version && plan.Phase > Voting: // an earlier text was decided
@@ -80,7 +82,7 @@ func byEarlierSteps(step Step, plan Plan) Verdict {
 	textCanCome := plan.LastText == ProposalDelayed || plan.LastText == AmendmentDelayed && plan.Phase <= Voting
 	wouldMeetOtherText := plan.LastText != NotMissing && step.KeepsText && plan.Phase != Over
 	switch {
-	case textCanCome, wouldMeetOtherText, plan.StageDelayed:
+	case textCanCome, wouldMeetOtherText, plan.StageDelayed, plan.AdoptionDelayed:
 		return Wait
 	case !plan.DutyPending, plan.Phase == Over:
 		return Make
