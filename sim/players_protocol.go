@@ -79,6 +79,8 @@ type planContent struct {
 	ID    string         `json:"id"`
 	Title string         `json:"title"` // "" if it has none
 	Terms map[string]any `json:"terms"` // the value of each term, by the id of the term
+
+	Replaces []string `json:"replaces,omitempty"` // the ids of the agreements that it would end
 }
 
 // helloTest is one test of a red line or a need, such as "watch in joint". If Op is "set" or
@@ -149,7 +151,7 @@ func (pl *players) helloFor(c *capital) *programHello {
 	}
 	for i := range s.Plans {
 		p := &s.Plans[i]
-		h.Plans = append(h.Plans, planContent{p.ID, p.Draft.Title, FileText(p.Draft.Terms)})
+		h.Plans = append(h.Plans, planContent{p.ID, p.Draft.Title, FileText(p.Draft.Terms), p.Draft.Replaces})
 	}
 	party := c.program.party
 	h.helloBriefing = briefingFor(s, party)
@@ -232,7 +234,8 @@ func (pl *players) viewFor(c *capital, s *terms.State) *programView {
 	v := &programView{Type: "view", Time: pl.now, Day: float64(pl.now.Sub(pl.scenario.Start)) / float64(terms.Day),
 		Plans: []viewPlan{}, Pledges: s.Pledges(), Heard: []viewMove{}}
 	for _, p := range s.Plans() {
-		plan := viewPlan{planContent: planContent{p.ID, p.Title, FileText(p.Terms)}, Version: p.Version, Outcome: p.Outcome, Stage: p.Stage,
+		content := planContent{p.ID, p.Title, FileText(p.Terms), s.Draft(p.ID).Replaces}
+		plan := viewPlan{planContent: content, Version: p.Version, Outcome: p.Outcome, Stage: p.Stage,
 			Proposer: p.Proposer, Tally: p.Tally, Vetoes: append([]terms.VetoView{}, p.Vetoes...), Because: p.Because,
 			Asked: s.IsAsked(p.ID, c.id), MayVeto: s.MayVeto(p.ID, c.id)}
 		if p.Closes != 0 {

@@ -96,7 +96,13 @@ func openRoom(ctx context.Context, number int, s *scenarios.Scenario, folder str
 	}
 	if r.table("").Now.Plan == "" {
 		by, plan := first, &s.Plans[0]
-		if i := slices.IndexFunc(s.Script, func(x scenarios.Step) bool { return x.Move != nil && x.Move.Verb == terms.VerbPropose }); i >= 0 {
+		for len(plan.Draft.Replaces) > 0 { // a room votes on one plan, so it has nothing to replace
+			plan = s.Plan(plan.Draft.Replaces[0])
+		}
+		opens := func(x scenarios.Step) bool {
+			return x.Move != nil && x.Move.Verb == terms.VerbPropose && len(s.Plan(x.Move.Plan).Draft.Replaces) == 0
+		}
+		if i := slices.IndexFunc(s.Script, opens); i >= 0 {
 			by, plan = s.Script[i].By[0], s.Plan(s.Script[i].Move.Plan)
 		}
 		err = r.submit(ctx, by, terms.Move{Verb: terms.VerbPropose, Plan: plan.ID, Draft: &plan.Draft, NoConsent: true}, 0)

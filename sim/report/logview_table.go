@@ -201,6 +201,9 @@ func (n *LogNode) states() string {
 // planHeld writes the state of a plan, and its terms. Of a long text, it gives only the terms in which the copies differ.
 func (t *logTable) planHeld(p copies.Plan) []string {
 	line := fmt.Sprintf("%s v%d, %s", p.ID, p.Version, strings.ReplaceAll(p.State, "-", " "))
+	if p.ReplacedBy != "" {
+		line = fmt.Sprintf("%s v%d, replaced by %s", p.ID, p.Version, p.ReplacedBy)
+	}
 	line += only(p.Stage != "" && p.Stage != "1", " (stage "+p.Stage+")")
 	line += only(p.Vetoes != nil, ", with a veto from "+t.Words.Amid(p.Vetoes))
 	shown := p.Terms

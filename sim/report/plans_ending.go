@@ -96,7 +96,7 @@ func (run *Run) failedPrograms(v *terms.PlanView) (ids []string) {
 }
 
 func (w Words) cannotBegin(x *account.Obstacle) string {
-	return "This plan cannot enter into force because " + w.Plan(x.Plan) + " " + planIs(x.Is, false) + "."
+	return "This plan cannot enter into force because " + w.Plan(x.Plan) + " " + endIs(x.Is) + "."
 }
 
 // FailedRequirement returns a failed plan that must be adopted before the adopted plan v can enter
@@ -144,6 +144,9 @@ func (w Words) State(v *terms.PlanView) (state, rest string, look text.Look) {
 		return "IN FORCE", w.inForceWords(a.Until, a.While), text.Good
 	case terms.Collapsed:
 		return "COLLAPSED", " on " + w.since(a.Until), text.Bad
+	}
+	if by := account.Successor(a); by != "" {
+		return "REPLACED", " by " + w.Plan(by) + " on " + w.since(a.Until), text.Plain
 	}
 	return strings.ToUpper(string(a.Status)), " on " + w.since(a.Until), text.Unsure
 }

@@ -22,7 +22,7 @@ func (w Words) ShortResult(p *account.Plan) string {
 	case a.Status == terms.Awaiting:
 		return "adopted, not in force"
 	default:
-		return "adopted, then " + string(a.Status)
+		return "adopted, then " + account.StatusOf(a)
 	}
 }
 

@@ -43,6 +43,10 @@ func (t *Timeline) planEvent(e *terms.Event) (text.Look, string) {
 	case terms.EventExtended:
 		look, rest = text.Good, "is extended until "+t.until(e.Until)
 	case terms.EventExpired:
+		if by := account.SuccessorIn(e); by != "" {
+			rest = "is REPLACED by " + t.Plan(by)
+			break
+		}
 		rest = "expires. " + t.endedOr(factsOf(e).Ending, e.Detail, t.extended[e.Plan])
 	case terms.EventCollapsed:
 		look, rest = text.Bad, "collapses. "+t.endedOr(factsOf(e).Ending, e.Detail, t.extended[e.Plan])

@@ -71,6 +71,7 @@ func (w Words) aboutAgreement(p *account.Plan) []Line {
 		}
 	}
 	add("It %s %s.", binds, cmp.Or(w.whoever(bound), "nobody"))
+	addAll(w.ReplacementNotes(p.Replacements))
 	var others, latecomers []string
 	var lacking []account.Answer
 	for _, x := range p.Answers {
@@ -116,6 +117,18 @@ func (w Words) aboutAgreement(p *account.Plan) []Line {
 	}
 	addAll(w.violations(a))
 	return lines
+}
+
+// ReplacementNotes names the capitals for which replacements wait. Like [Words.Book], it is for Parley's own packages.
+func (w Words) ReplacementNotes(all []account.Replacement) []string {
+	return each(all, func(x account.Replacement) string {
+		state := " stays in force: "
+		if x.OldStatus != terms.InForce {
+			state = " is not replaced yet: "
+		}
+		missing := text.Join(each(x.Missing, w.nameAmid), "or")
+		return w.Plan(x.Old) + state + w.Plan(x.Successor) + " does not bind " + missing + "."
+	})
 }
 
 // exits says why an agreement no longer binds a capital. The first key is the verb after the

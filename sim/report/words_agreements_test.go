@@ -2,9 +2,13 @@ package report_test
 
 import (
 	"fmt"
+	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/golden"
 	"github.com/parley-sim/parley/sim/report"
 )
@@ -34,5 +38,142 @@ func TestALateStartIsNotGivenAsTheReasonForTheEnd(t *testing.T) {
 	got := text(t, playOnMachines(t, dated), report.Options{Width: 300})
 	if !strings.Contains(got, "The agreement entered into force on day 3, after its agreed start date, day 2.") {
 		t.Errorf("the report does not say what the late start explains:\n%s", got)
+	}
+}
+
+const truceThenPeace = `format: 2
+capitals: [north, south, isle]
+procedure: {members: [north, south], rule: unanimous, window: 5d}
+plans:
+  truce: {title: The Pause, terms: {buffer: 10 km}, lasts: 10d, steps: {guns: {by: north, within: 20d}}}
+  peace: {replaces: truce, terms: {buffer: 30 km}, starts: 2d}
+script:
+  - {at: day 1, propose: truce, by: north}
+  - {at: day 2, consent: truce, by: south}
+  - {at: day 3, propose: peace, by: north}
+  - {at: day 7, consent: peace, by: south}
+`
+
+func checkReplacement(t *testing.T, run *report.Run, wanted ...string) {
+	t.Helper()
+	got := text(t, run, report.Options{Width: 120})
+	for _, want := range wanted {
+		if !strings.Contains(got, want) {
+			t.Fatalf("the report lacks %q:\n%s", want, got)
+		}
+	}
+}
+
+func TestAReplacedAgreementStaysReplaced(t *testing.T) {
+	run := playOnMachines(t, truceThenPeace+`  - {at: day 8, extend: truce, for: 30d, by: [north, south]}
+  - {at: day 12, denounce: peace, by: south}
+expect:
+  - {at: day 8, plan: truce, is: in-force}
+  - {at: day 25, plan: truce, is: expired}
+  - {plan: truce, is: replaced}
+  - {violated: truce, not: true}
+  - {plan: peace, is: collapsed}
+`)
+	checkReplacement(t, run, "§ Replaces truce.", "truce is REPLACED by peace", "5 of 5 expectations met",
+		"was ADOPTED, and REPLACED by peace on day 9", "still due when the agreement ended")
+	var b strings.Builder
+	if err := writeJSON(&b, []report.Run{*run}); err != nil || !strings.Contains(b.String(), `"replaced_by"`) {
+		t.Errorf("the JSON lacks the successor (%v):\n%s", err, &b)
+	}
+}
+
+func TestAnExpiryIsNoReplacement(t *testing.T) {
+	file := strings.Replace(truceThenPeace, "10d", "2d", 1) + "expect: [{plan: truce, is: replaced}]\n"
+	checkReplacement(t, playOnMachines(t, file), "EXPIRED on day 4", "expected truce to be replaced")
+}
+
+func TestReplacementUnderFaults(t *testing.T) {
+	for fault, wanted := range map[string][]string{
+		"{at: 12h, isolate: south, for: 3d}":   {"REPLACED by peace on day 9", "did not change the outcome"},
+		"{at: 12h, isolate: south, for: 9d}":   {"LAPSED", "cannot replace truce: it has not been adopted"},
+		"{at: day 6, isolate: south, for: 9d}": {"EXPIRED on day 12", "REPLACED by peace"},
+	} {
+		checkReplacement(t, playOnMachines(t, truceThenPeace+"  - "+fault+"\n"), wanted...)
+	}
+}
+
+func TestReplacementInAPartysCopy(t *testing.T) {
+	copied, err := playOnMachines(t, truceThenPeace).For("south")
+	if err != nil {
+		t.Fatal(err)
+	}
+	checkReplacement(t, copied, "REPLACED by peace", "Replaces ")
+	if got := text(t, copied, report.Options{}); strings.Contains(got, "truce") {
+		t.Errorf("the copy has the id of the old plan:\n%s", got)
+	}
+	for _, plan := range []string{"truce: {", "peace: {"} {
+		_, err := playOnMachines(t, strings.Replace(truceThenPeace, plan, plan+"working: true, ", 1)).For("south")
+		if err == nil || !strings.Contains(err.Error(), "private draft") {
+			t.Errorf("%sworking: true}: got %v", plan, err)
+		}
+	}
+}
+
+func TestReplacementWaitsForEveryCapital(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south, isle]
+procedure: {rule: majority}
+plans:
+  coast: {terms: {ports: open}}
+  hills: {terms: {buffer: 10 km}}
+  peace: {replaces: [coast, hills], terms: {buffer: 30 km}}
+script:
+  - {at: day 1, propose: coast, by: north}
+  - {at: day 1, consent: coast, by: south}
+  - {at: day 2, propose: hills, by: north}
+  - {at: day 2, consent: hills, by: isle}
+  - {at: day 8, propose: peace, by: north}
+  - {at: day 9, consent: peace, by: south}
+`
+	checkReplacement(t, playOnMachines(t, file), "coast v1 was ADOPTED, and REPLACED by peace on day 9",
+		"hills stays in force: peace does not bind Isle.")
+	checkReplacement(t, playOnMachines(t, file+"  - {at: day 15, consent: peace, by: isle}\n"),
+		"hills v1 was ADOPTED, and REPLACED by peace on day 15")
+}
+
+// The account derives from events who is bound. It must name the capitals for which the rules wait.
+func TestWaitingReplacementsAgreeWithTheRules(t *testing.T) {
+	waits := 0
+	for seed := range uint64(150) {
+		r := rand.New(rand.NewPCG(seed, 0))
+		pick := func(words ...string) string { return words[r.IntN(len(words))] }
+		file := `format: 2
+capitals: [a, b, c, d, e]
+procedure: {stages: [{rule: {yes: 2}}, {rule: {yes: 1}}]}
+plans: {old: {terms: {x: 1}}, new: {terms: {x: 2}, replaces: old}}
+script:
+  - {at: 0h, propose: old, by: a}
+  - {at: 10h, propose: new, by: b}
+`
+		for hour := range 35 {
+			verb := pick("consent", "consent", "consent", "consent", "object", "abstain", "denounce")
+			plan, by := pick("old", "new"), pick("a", "b", "c", "d", "e")
+			file += fmt.Sprintf("  - {at: %dh, %s: %s, by: %s}\n", hour, verb, plan, by)
+		}
+		run := play(t, parse(t, file))
+		book := account.New(&run.Scenario.Charter)
+		for i := range run.Report.Record {
+			book.Take(&run.Report.Record[i])
+		}
+		var got, want []string
+		old, successor := run.Report.Plans[0].Agreement, run.Report.Plans[1].Agreement
+		if successor != nil && successor.Status == terms.InForce && old.Status == terms.InForce {
+			want = old.NotBoundBy(successor)
+			waits++
+		}
+		for _, x := range book.WaitingReplacements("old") {
+			got = append(got, x.Missing...)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("seed %d: waits for %v, want %v", seed, got, want)
+		}
+	}
+	if waits < 10 {
+		t.Errorf("only %d replacements wait", waits)
 	}
 }

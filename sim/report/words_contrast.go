@@ -233,7 +233,7 @@ func (t contraster) otherCourse(v *terms.PlanView, change account.Change) string
 		return "(ended as soon as it entered into force)"
 	case change == account.ChangedStart:
 		return "(never in force)"
-	case change == account.ChangedEnd && a.Facts.Ending != nil:
+	case change == account.ChangedEnd && a.Facts.Ending != nil && account.Successor(a) == "":
 		return t.EndedAfter(a)
 	}
 	return ""

@@ -105,5 +105,8 @@ func (t contraster) milestone(e *terms.Event) string {
 	case terms.EventViolation:
 		return "a violation by " + t.Amid(e.Capitals)
 	}
+	if account.SuccessorIn(e) != "" {
+		return "the agreement's replacement"
+	}
 	return "the agreement's " + agreementNouns[e.Kind]
 }

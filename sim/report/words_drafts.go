@@ -83,6 +83,9 @@ func (w Words) provisions(d *terms.Draft, articles []terms.Setting) []string {
 
 func (w Words) clausesOf(d *terms.Draft, articles []terms.Setting) (lines []string) {
 	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
+	if len(d.Replaces) > 0 {
+		add("Replaces %s", w.Replaced(d))
+	}
 	if d.Starts.At != 0 {
 		add("Starts no earlier than %s", w.exactly(d.Starts.At))
 	} else if d.Starts.After != 0 {
@@ -120,6 +123,15 @@ func (w Words) clausesOf(d *terms.Draft, articles []terms.Setting) (lines []stri
 		add("Collapses after a total of %s", violationsWithin(d.CollapsesAfter, d.CollapsesWithin))
 	}
 	return lines
+}
+
+// Replaced names the plans that a draft replaces, or returns "". Like [Words.Book], it is for Parley's own packages.
+func (w Words) Replaced(d *terms.Draft) string {
+	ids := d.Replaces
+	if w.usesIDs() {
+		ids = each(ids, exactID)
+	}
+	return text.Join(each(ids, w.Plan), "and")
 }
 
 func (w Words) lifetimeClause(l terms.Lifetime, articles []terms.Setting) string {

@@ -142,6 +142,9 @@ func (w Words) ended(e *terms.Ending, extended bool) string {
 func (w Words) causeOfEnd(e *terms.Ending, extended bool) string {
 	switch e.Cause {
 	case terms.EndedAsAgreed:
+		if e.ReplacedBy != "" {
+			return "The agreement was replaced by " + w.Plan(e.ReplacedBy) + "."
+		}
 		return "The agreement ended as scheduled."
 	case terms.EndedBeforeStart:
 		return "The end date passed before the agreement could enter into force."

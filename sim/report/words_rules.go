@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -220,6 +221,14 @@ func (w Words) Condition(c terms.Condition) string {
 		return "it is not true that " + clause
 	}
 	return clause
+}
+
+// endIs is like planIs for how a plan has ended. In a condition, "replaced" can only be the name of a stage.
+func endIs(state string) string {
+	if state == account.Replaced {
+		return "was replaced"
+	}
+	return planIs(state, false)
 }
 
 // planIs writes what a condition asks of a plan: "has lapsed", "is not in force".

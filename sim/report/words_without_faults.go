@@ -18,6 +18,7 @@ var wouldHave = map[string]string{
 	"NEVER PROPOSED": "never have been proposed", "OPEN": "be open", "VETOED": "have been vetoed", "REJECTED": "have been rejected",
 	"LAPSED": "have lapsed", "WITHDRAWN": "have been withdrawn", "WAITS": "be waiting", "IN FORCE": "be in force",
 	"EXPIRED": "have been adopted and then expired", "COLLAPSED": "have been adopted and then collapsed",
+	"REPLACED": "have been adopted and then replaced",
 }
 
 // technical says what faults did to a plan, and how it fares without them. It returns "" if there is nothing to say.
@@ -76,7 +77,7 @@ func (w Words) wouldHave(p *account.Plan) string {
 		return "the agreement would have been in force from " + w.since(x.Agreement.Since) + " until " + w.until(x.Agreement.Until)
 	case p.Change == account.ChangedExtensions:
 		rest += ", after " + text.Count(x.Agreement.Extensions, "extension")
-	case p.Change == account.ChangedEnd:
+	case p.Change == account.ChangedEnd && account.Successor(x.Agreement) == account.Successor(p.View.Agreement):
 		rest += ", for a different reason"
 	case p.Change == account.ChangedBound:
 		return "the agreement would " + w.wouldBind(p.View, x)

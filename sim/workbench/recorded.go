@@ -82,7 +82,7 @@ func outcomeClause(p *account.Plan, result string) string {
 		return "Still open."
 	case v.Outcome == terms.Open:
 		return ""
-	case a != nil && a.Status == terms.Expired && !p.FaultCameLater(): // what follows explains the vote
+	case a != nil && account.StatusOf(a) == string(terms.Expired) && !p.FaultCameLater(): // what follows explains the vote
 		return "Adopted."
 	}
 	return text.UpperFirst(result) + "."
@@ -273,7 +273,10 @@ func (c *Conference) lead(p *account.Plan) (all []report.Line) {
 			adopted = report.Line{Text: "Silence counted as consent on " + w.When(v.DecidedAt) + ".", Kind: report.AboutSilence}
 		}
 		all = append(all, adopted, report.Line{Text: w.Agreement(v)})
-		if a.Facts.Ending != nil {
+		for _, note := range w.ReplacementNotes(p.Replacements) {
+			all = append(all, report.Line{Text: note})
+		}
+		if a.Facts.Ending != nil && account.Successor(a) == "" {
 			all = append(all, report.Line{Text: w.EndedAfter(a), Kind: report.AboutEnd})
 		}
 		return all

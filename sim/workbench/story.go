@@ -8,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -122,7 +123,9 @@ func (c *Conference) deadline(events []terms.Event) string {
 		terms.EventInForce: "The agreement enters into force.", terms.EventExpired: "The agreement ends.", terms.EventCollapsed: "The agreement collapses."}
 	var all []string
 	for _, e := range events {
-		if s := known[e.Kind]; s != "" && !slices.Contains(all, s) {
+		if by := account.SuccessorIn(&e); by != "" {
+			all = append(all, c.words.Plan(e.Plan)+" is replaced by "+c.words.Plan(by)+".")
+		} else if s := known[e.Kind]; s != "" && !slices.Contains(all, s) {
 			all = append(all, s)
 		} else if e.Kind == terms.EventViolation && e.Facts != nil && e.Facts.Step != "" {
 			all = append(all, c.words.Violation(&terms.Violation{By: strings.Join(e.Capitals, ""), Step: e.Facts.Step}))

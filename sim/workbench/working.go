@@ -163,8 +163,11 @@ func (c *Conference) pressed(plan string, settings []terms.Setting, changed ...s
 }
 
 // alone takes the proposals of other plans out of a scenario, if they cannot affect a plan: the script
-// has only proposals at fixed times, and the plan waits for no condition.
+// has only proposals at fixed times, no plan replaces another, and the plan waits for no condition.
 func alone(s *scenarios.Scenario, plan string) *scenarios.Scenario {
+	if slices.ContainsFunc(s.Plans, func(p scenarios.Plan) bool { return len(p.Draft.Replaces) > 0 }) {
+		return s
+	}
 	if d := &s.Plan(plan).Draft; len(d.Requires)+len(d.Steps)+len(d.LongestOf) == 0 && !s.Bargains() && !slices.ContainsFunc(s.Script, func(x scenarios.Step) bool {
 		return x.Move == nil || x.Move.Verb != terms.VerbPropose || x.When != nil || x.At == nil || x.At.Min != x.At.Max
 	}) {

@@ -186,6 +186,8 @@ type Plan struct {
 
 	Obstacle *Obstacle // set if it is adopted, and cannot enter into force
 
+	Replacements []Replacement // those that wait, of it or by it
+
 	Amendment *terms.Event // that made the present text; nil if a proposal did
 
 	Cause      Cause

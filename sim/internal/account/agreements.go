@@ -21,7 +21,7 @@ func ActsOnAgreement(m *terms.Move, events []terms.Event) bool {
 // Obstacle is a plan whose fate keeps another one from entering into force.
 type Obstacle struct {
 	Plan string
-	Is   string // its outcome, or the status of its agreement
+	Is   string // its outcome, or the status of its agreement: see [StatusOf]
 }
 
 // fate is what the conditions of other plans can ask of a plan.
@@ -30,14 +30,18 @@ type fate struct {
 	status   terms.Status // "" until it is adopted
 	requires []terms.Condition
 	undone   map[string]bool // its steps that no capital has done
+
+	replaces   []string
+	isReplaced bool
+	ties       map[string]bool // the capitals that have joined or left its agreement, and whether each is bound now
 }
 
 func newFate(d *terms.Draft) fate {
-	f := fate{outcome: terms.Open, undone: map[string]bool{}}
+	f := fate{outcome: terms.Open, undone: map[string]bool{}, ties: map[string]bool{}}
 	if d == nil {
 		return f
 	}
-	f.requires = d.Requires
+	f.requires, f.replaces = d.Requires, d.Replaces
 	for _, s := range d.Steps {
 		f.undone[s.ID] = true
 	}
@@ -53,7 +57,11 @@ func (f *fate) take(e *terms.Event) {
 	case e.Kind == terms.EventInForce:
 		f.status = terms.InForce
 	case e.Kind == terms.EventExpired:
-		f.status = terms.Expired
+		f.status, f.isReplaced = terms.Expired, SuccessorIn(e) != ""
+	case e.Kind == terms.EventJoined, e.Kind == terms.EventOut:
+		for _, id := range e.Capitals {
+			f.ties[id] = e.Kind == terms.EventJoined
+		}
 	case e.Kind == terms.EventCollapsed:
 		f.status = terms.Collapsed
 	case e.Kind == terms.EventStep && e.Facts != nil && e.Facts.Is == terms.StepDone:
@@ -79,7 +87,11 @@ func (b *Book) Obstacle(v *terms.PlanView) *Obstacle {
 		return nil
 	}
 	search := obstacles{b, map[string]*Obstacle{v.ID: nil}}
-	return search.to(&terms.Condition{All: v.Agreement.WaitsFor}, false)
+	found := search.to(&terms.Condition{All: v.Agreement.WaitsFor}, false)
+	if found != nil && found.Is == string(terms.Expired) && b.votes[found.Plan].fate.isReplaced {
+		found.Is = Replaced
+	}
+	return found
 }
 
 // obstacles is one search through the conditions of plans, which can wait for each other.

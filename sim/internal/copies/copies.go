@@ -16,6 +16,8 @@ type Plan struct {
 	Stage   string          `json:"stage,omitempty"` // while it is open
 	Terms   []terms.Setting `json:"terms,omitempty"`
 	Vetoes  []string        `json:"vetoes,omitempty"` // while it is open: the capitals whose vetoes stand
+
+	ReplacedBy string `json:"replaced_by,omitempty"` // if it has expired: the plan that replaced it
 }
 
 // Copy has the plans of one node, in the order of their proposals.
@@ -35,6 +37,9 @@ func Of(plans []terms.PlanView) Copy {
 		}
 		if a := v.Agreement; a != nil && a.Status != terms.Awaiting {
 			p.State = string(a.Status)
+			if end := a.Facts.Ending; end != nil {
+				p.ReplacedBy = end.ReplacedBy
+			}
 		}
 		c = append(c, p)
 	}

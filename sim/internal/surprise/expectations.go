@@ -150,9 +150,10 @@ func eventsFor(e *scenarios.Expectation, plan *scenarios.Plan, a *terms.Agreemen
 	if e.Condition != nil {
 		c = *e.Condition
 	}
-	asks := func(s terms.Status) bool { return e.Plan == plan.ID && e.Agreement == s }
+	asks := func(s terms.Status) bool { return e.Plan == plan.ID && e.Agreement == s && !e.Replaced }
 	entry := Pending{Entry, plan.ID, a.Starts}
-	if asks(terms.Awaiting) || asks(terms.InForce) || asks(terms.Expired) {
+	endsOther := e.Agreement == terms.Expired && slices.Contains(plan.Draft.Replaces, e.Plan)
+	if asks(terms.Awaiting) || asks(terms.InForce) || asks(terms.Expired) || endsOther {
 		all = append(all, entry)
 	}
 	if asks(terms.Expired) || asks(terms.InForce) && a.Status == terms.InForce {

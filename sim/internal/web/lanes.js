@@ -790,7 +790,7 @@ function legend(run) {
     return h("li", {}, canvas, MARK_WORDS[kind]);
   };
   const bars = [lane("waits", "an agreement is not yet in force"), lane("in-force", "an agreement is in force"),
-    lane("expired", "an agreement has expired")];
+    lane("expired", "an agreement has expired or was replaced")];
   const moves = ["text", "consent", "object", "abstain", "pledge", "refused", "adopted", "failed"];
   if (run.political) {
     return h("details.legend", {}, h("summary", {}, "How to read this chart"), h("p", {}, "Long periods are compressed."),

@@ -7,6 +7,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report"
 )
 
@@ -178,7 +179,7 @@ func (p *plotter) addPlans(record []terms.Entry, state *terms.State, w report.Wo
 			if e.Time == move.Time { // an earlier event is that of a deadline
 				step = made[moveID{move.Capital, move.Number}]
 			}
-			bars[e.Plan].take(&e, step, record[i].Index)
+			bars[e.Plan].take(&e, step, record[i].Index, w)
 			p.noteEvent(&e, state, w)
 		}
 	}
@@ -224,7 +225,7 @@ type bar struct {
 }
 
 // take takes an event of the plan, with the step that caused it and the index of its entry.
-func (b *bar) take(e *terms.Event, step *scriptStep, index uint64) {
+func (b *bar) take(e *terms.Event, step *scriptStep, index uint64, w report.Words) {
 	next := span{From: int64(e.Time), To: max(b.end, int64(e.Time)), Open: true, Plan: b.plan, Step: step, Version: e.Version}
 	next.Index = index
 	var last *span
@@ -259,6 +260,9 @@ func (b *bar) take(e *terms.Event, step *scriptStep, index uint64) {
 		}
 	case terms.EventExpired, terms.EventCollapsed:
 		next.Kind, next.Words = string(e.Kind), []string{string(e.Kind)}
+		if by := account.SuccessorIn(e); by != "" {
+			next.Words = []string{"replaced by " + report.Clean(w.Plan(by)), account.Replaced}
+		}
 	default:
 		return
 	}

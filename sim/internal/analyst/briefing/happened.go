@@ -6,6 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	accounts "github.com/parley-sim/parley/sim/internal/account"
 	doc "github.com/parley-sim/parley/sim/internal/analyst/document"
 	"github.com/parley-sim/parley/sim/internal/analyst/standing"
 	"github.com/parley-sim/parley/sim/report"
@@ -87,6 +88,8 @@ func (a *account) headline() string {
 		return subject + " is adopted, and " + fate(&a.view, true) + "."
 	case report.FailedRequirement(&a.view, a.book.State.Plans()) != nil:
 		return say("Adopted, but it cannot enter into force.", subject+" is adopted, but cannot enter into force.")
+	case accounts.Successor(x) != "":
+		return subject + " has been replaced by " + a.w.Plan(accounts.Successor(x)) + "."
 	case standing.IsOver(x):
 		return say("Their deal", subject) + " has " + string(x.Status) + "."
 	case x.Status == terms.Awaiting && (len(x.WaitsFor) > 0 || a.hasTrouble()):
@@ -134,7 +137,7 @@ func (a *account) hasTrouble() bool {
 func fate(v *terms.PlanView, would bool) string {
 	state := string(v.Outcome)
 	if v.Agreement != nil {
-		state = string(v.Agreement.Status)
+		state = accounts.StatusOf(v.Agreement)
 	}
 	forms, known := fates[state]
 	if v.Version == 0 {
@@ -155,6 +158,7 @@ var fates = map[string][2]string{
 	string(terms.Awaiting):  {"is adopted, but not in force", "would be adopted, but not be in force"},
 	string(terms.InForce):   {"is in force", "would be in force"},
 	string(terms.Expired):   {"was adopted, and has expired", "would be adopted, and expire"},
+	accounts.Replaced:       {"was adopted, and has been replaced", "would be adopted, and be replaced"},
 	string(terms.Collapsed): {"was adopted, and has collapsed", "would be adopted, and collapse"},
 }
 
@@ -162,6 +166,9 @@ var fates = map[string][2]string{
 func (a *account) outcome() []string {
 	v, w := &a.view, a.book.Words
 	tabled := only(a.paper.by != "", "Proposed by "+a.amid(filled(a.paper.by)...)+" on "+w.Date(a.paper.byAt)+".")
+	if old := a.w.Replaced(&a.paper.plan.Draft); old != "" {
+		tabled = strings.TrimSpace(tabled + " Under its terms, it replaces " + old + ".")
+	}
 	switch {
 	case !a.fact:
 		run, alone := viewIn(a.Talks.book, v.ID), viewIn(a.alone, v.ID)
@@ -192,6 +199,7 @@ func (a *account) outcome() []string {
 		return append(all, "It cannot enter into force: it requires "+w.Plan(failed.ID)+", which "+fate(failed, a.Talks.book.Unsaid[failed.ID])+".")
 	}
 	all = append(all, w.Agreement(v))
+	all = append(all, w.ReplacementNotes(w.Book().WaitingReplacements(v.ID))...)
 	if x.Facts.Ending != nil && x.Facts.Ending.Cause != terms.EndedAsAgreed { // "as agreed" reads as "was kept"
 		all = append(all, w.EndedAfter(x))
 	}

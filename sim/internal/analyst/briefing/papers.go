@@ -29,6 +29,9 @@ func (t *Talks) papersTable(papers []*paper) *doc.Table {
 	for _, p := range papers {
 		row := make([]doc.Text, len(table.Head)-1)
 		origin := t.origin(p)
+		if old := t.w.Replaced(&p.plan.Draft); old != "" {
+			origin += "; replaces " + old
+		}
 		switch {
 		case p.holder != "" && slices.ContainsFunc(p.text, func(x terms.Setting) bool { return t.unreadIn(p, x.Term) != "" }):
 			origin += "; only partly read, so no vote is computed"

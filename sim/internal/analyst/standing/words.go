@@ -174,9 +174,11 @@ func (b *Book) Title(plan string) string {
 func (b *Book) Outcome(v *terms.PlanView) string {
 	switch would := v.Outcome != terms.Open && b.IsSimulated(v); {
 	case IsOver(v.Agreement) && !would:
-		return string(v.Agreement.Status)
+		return account.StatusOf(v.Agreement)
 	case !would:
 		return string(v.Outcome)
+	case account.Successor(v.Agreement) != "":
+		return "would be replaced"
 	case IsOver(v.Agreement) && v.Agreement.Status == terms.Expired:
 		return "would expire"
 	case IsOver(v.Agreement):

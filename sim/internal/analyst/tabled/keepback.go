@@ -26,7 +26,13 @@ func (t *Table) chooseLists() {
 }
 
 // Check fails if the version would show a withheld value, because the rules compute with it.
+// It also fails if the script proposes a replacement that the version cannot tell.
 func (t *Table) Check() error {
+	for _, step := range t.whole.Script {
+		if err := t.CheckReplacement(step.Move); err != nil {
+			return err
+		}
+	}
 	computed := set{}
 	for _, m := range scripted(t.whole) {
 		computed.addComputed(m)
@@ -39,6 +45,25 @@ func (t *Table) Check() error {
 		if isWithheld && x.Kind != terms.KindChoice && computed.has(name{term: x.ID}) {
 			return fmt.Errorf("%s cannot be left out, because a condition, a date or a pledge uses its value; "+
 				"remove that reference, or set “withheld: false” on the term", quoted(x.Name()))
+		}
+	}
+	return nil
+}
+
+// CheckReplacement fails if a move, which can be nil, proposes a replacement that links a private draft and a
+// public plan. Without the draft, the public plan would have another fate.
+func (t *Table) CheckReplacement(m *terms.Move) error {
+	if m == nil || m.Verb != terms.VerbPropose {
+		return nil
+	}
+	successor := t.whole.Plan(m.Plan)
+	if successor == nil {
+		return nil
+	}
+	for _, id := range successor.Draft.Replaces {
+		if old := t.whole.Plan(id); old != nil && old.Working != successor.Working {
+			return fmt.Errorf("%s replaces %s, but one of them is a private draft, which a copy must leave out; "+
+				"remove “replaces” or “working”", quoted(successor.ID), quoted(id))
 		}
 	}
 	return nil

@@ -5242,7 +5242,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     const bars = [
       lane("waits", "an agreement is not yet in force"),
       lane("in-force", "an agreement is in force"),
-      lane("expired", "an agreement has expired")
+      lane("expired", "an agreement has expired or was replaced")
     ];
     const moves = ["text", "consent", "object", "abstain", "pledge", "refused", "adopted", "failed"];
     if (run.political) {
