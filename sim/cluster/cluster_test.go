@@ -467,3 +467,27 @@ func TestAgreementMoves(t *testing.T) {
 		})
 	}
 }
+
+func TestTheLogOfACrashedProcessIsUnknown(t *testing.T) {
+	s, err := scenarios.Parse("logs.yaml", []byte(`format: 2
+capitals: [north, south, isle]
+script: [{at: day 2, crash: isle}]
+expect:
+  - {node: isle, role: down}
+  - {node: [north, south], logs: equal}
+  - {node: [north, south], raft_term: 2..99, uncommitted: 0}
+  - {logs: conflict, not: true}
+  - {node: isle, uncommitted: 0}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := sim.Play(t.Context(), s, clusterOptions(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, isKnown := range []bool{true, true, true, false, false} {
+		if f := r.Findings[i]; f.Held != isKnown || f.Unjudged == isKnown {
+			t.Errorf("%s: found %s", f.Text, f.Found)
+		}
+	}
+}

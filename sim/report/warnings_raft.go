@@ -1,0 +1,67 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+)
+
+// followerPatience is the longest time that a simulated follower waits for its leader: hashicorp/raft
+// looks every one to two seconds whether it has heard nothing for a second.
+const followerPatience = 3 * time.Second
+
+// ofShortIsolations warns a file that tests elections of each isolation that may be over before a follower notices it.
+func (w warner) ofShortIsolations(r *sim.Report) (all []Warning) {
+	expected := &scenarios.Expectation{All: w.scenario.Expect}
+	if r.On != string(sim.Virtual) || !slices.ContainsFunc(expected.Leaves(), testsTimers) {
+		return nil
+	}
+	for i := range r.Timeline {
+		it := &r.Timeline[i]
+		if !isPlayedFault(it, scenarios.FaultIsolate, scenarios.FaultPartition) {
+			continue
+		}
+		end, isQuiet := quietUntil(r, i)
+		passed := (end - it.RaftAt).Truncate(100 * time.Millisecond)
+		if !isQuiet || passed >= followerPatience {
+			continue
+		}
+		told := fmt.Sprintf("only %.1f s of Raft time passed during this fault, "+
+			"and a follower needs up to %.0f s to time out", passed.Seconds(), followerPatience.Seconds())
+		cure := `to let Raft time pass, set "settle: 5s" in this step`
+		all = append(all, Warning{w.scenario.LineInFile(it.Pos.Line), told, cure})
+	}
+	return all
+}
+
+// testsTimers reports whether the result of an expectation can depend on whether a follower times out.
+func testsTimers(e scenarios.Expectation) bool {
+	if e.Raft != nil {
+		return e.Raft.Term != nil || slices.Contains(e.Raft.Roles, "candidate")
+	}
+	return e.Elections != nil && e.Elections.Max == 1
+}
+
+func isPlayedFault(it *sim.Item, kinds ...scenarios.FaultKind) bool {
+	return it.Kind == sim.ItemFault && it.Failed == "" && slices.Contains(kinds, it.Fault.Kind)
+}
+
+// quietUntil returns a Raft time by which the fault at a place of the timeline is over.
+// It returns false if an election or a "timeout" comes first, or if a repair may have ended only a part of the fault.
+func quietUntil(r *sim.Report, place int) (time.Duration, bool) {
+	begin := &r.Timeline[place]
+	for _, it := range r.Timeline[place+1:] {
+		switch {
+		case it.Kind == sim.ItemElection, isPlayedFault(&it, scenarios.FaultTimeout):
+			return 0, false
+		case isPlayedFault(&it, scenarios.FaultHeal):
+			hasAllNodes := it.Fault.Capitals == nil || slices.Equal(it.Fault.Capitals, begin.Fault.Capitals)
+			isWhole := it.Fault.Links == nil && hasAllNodes
+			return it.RaftAt, isWhole || it.Pos == begin.Pos
+		}
+	}
+	return r.RaftTime, true
+}
