@@ -20,7 +20,7 @@ func testReplacement(t *testing.T, release, present version) {
 	proposePeace := func() error {
 		ctx, cancel := context.WithTimeout(t.Context(), patience)
 		defer cancel()
-		draft := &terms.Draft{Procedure: "plan", Replaces: []string{"plan-1"}}
+		draft := &terms.Draft{Procedure: "plan", Replaces: []string{"truce"}}
 		_, err := c.at("kyiv").SubmitUntilKnown(ctx, terms.Move{Verb: terms.VerbPropose, Plan: "peace", Draft: draft})
 		return err
 	}
@@ -34,7 +34,8 @@ func testReplacement(t *testing.T, release, present version) {
 		c.mustRecord("kyiv", true)
 	}
 
-	then.do("consent plan-1 --as moscow" + cluster)
+	then.do("propose truce --as kyiv" + cluster)
+	then.do("consent truce --as moscow" + cluster)
 	c.replace(present, "kyiv", "moscow")
 	for _, leader := range []string{"london", "moscow"} {
 		c.chair(leader)
