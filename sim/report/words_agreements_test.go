@@ -90,8 +90,8 @@ func TestAnExpiryIsNoReplacement(t *testing.T) {
 func TestReplacementUnderFaults(t *testing.T) {
 	for fault, wanted := range map[string][]string{
 		"{at: 12h, isolate: south, for: 3d}":   {"REPLACED by peace on day 9", "did not change the outcome"},
-		"{at: 12h, isolate: south, for: 9d}":   {"LAPSED", "cannot replace truce: it has not been adopted"},
-		"{at: day 6, isolate: south, for: 9d}": {"EXPIRED on day 12", "REPLACED by peace"},
+		"{at: 12h, isolate: south, for: 9d}":   {"LAPSED", "REFUSED: it depended on South's consent"},
+		"{at: day 6, isolate: south, for: 9d}": {"EXPIRED on day 12", "expired without being replaced"},
 	} {
 		checkReplacement(t, playOnMachines(t, truceThenPeace+"  - "+fault+"\n"), wanted...)
 	}

@@ -48,6 +48,9 @@ func outcomeLines(plans []terms.PlanView, reason string) (lines string) {
 		state := strings.ToUpper(string(v.Outcome))
 		if v.Agreement != nil {
 			state += "; agreement: " + string(v.Agreement.Status)
+			if end := v.Agreement.Facts.Ending; end != nil && end.ReplacedBy != "" {
+				state = "ADOPTED; agreement: replaced by " + text.OneLine(end.ReplacedBy)
+			}
 		}
 		lines += fmt.Sprintf("%s v%d: %s\n", text.OneLine(v.ID), v.Version, state)
 	}

@@ -218,3 +218,22 @@ func BenchmarkExport(b *testing.B) {
 		})
 	}
 }
+
+func TestABriefingTellsOfAReplacement(t *testing.T) {
+	const proposed = `format: 2
+capitals: [north, south]
+procedure: {rule: unanimous}
+plans:
+  truce: {title: Pause, terms: {buffer: 10 km}}
+  peace: {title: Treaty, terms: {buffer: 30 km}, replaces: truce}
+script:
+  - {at: day 1, propose: truce, by: north}
+  - {at: day 2, consent: truce, by: south}
+  - {at: day 3, propose: peace, by: north}
+`
+	const adopted = proposed + "  - {at: day 4, consent: peace, by: south}\n"
+	for _, o := range []Options{{}, {Reader: "south"}} {
+		check(t, "proposed", markdown(t, parse(t, proposed), o), "replaces “Pause”")
+		check(t, "adopted", markdown(t, parse(t, adopted), o), "Replaced by “Treaty”", "!expired")
+	}
+}
