@@ -81,6 +81,15 @@ func (n *Node) membersBelow(needed int) []string {
 	})
 }
 
+// notUpgraded returns the members that may need an upgrade. It leaves out those of a new cluster that
+// have only not started yet.
+func (n *Node) notUpgraded() []string {
+	return slices.DeleteFunc(n.membersBelow(format.Newest), func(id string) bool {
+		reads, seen := n.cfg.Programs.Reads(id)
+		return !seen && reads >= format.Vouching
+	})
+}
+
 // refreshFormats asks the members what they run.
 func (n *Node) refreshFormats(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, compareTimeout)

@@ -58,6 +58,9 @@ func TestVouchingWithAMemberThatNeverStarted(t *testing.T) {
 			if vouch := hosts[0].Node().Record()[1].Move.Vouch; (vouch != nil) != (test.why == "") {
 				t.Errorf("the first move has the vouch %v", vouch)
 			}
+			if name == "new" && len(st.NotUpgraded) > 0 {
+				t.Errorf("the status of a new cluster advises to upgrade %q", st.NotUpgraded)
+			}
 			if !strings.Contains(st.NotVouching, test.why) || test.why == "" && st.NotVouching != "" {
 				t.Errorf("the status gives the cause %q, want %q", st.NotVouching, test.why)
 			}
