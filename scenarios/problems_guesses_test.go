@@ -23,3 +23,28 @@ func TestAGuessIsShownOnlyIfItCanBeRead(t *testing.T) {
 		}
 	}
 }
+
+func TestAHintKeepsTheMeaningOfADuration(t *testing.T) {
+	for step, want := range map[string]string{
+		"slow: cusk, delay: 3s":           `use "by: 3s"`,
+		"slow: cusk, latency: 300ms":      `use "by: 300ms"`,
+		"slow: cusk, delay_ms: 300":       `use "by" to`,
+		"slow: cusk, by: 10ms, delay: 3s": `"by" already sets`,
+		"slow: cusk, rtt: 30ms":           `"by" sets the delay`,
+		"slow: cusk, by: 1ms, jitter: 3s": `"by" sets the delay`,
+		"slow: cusk, duration: 3s":        `use "for: 3s"`,
+		"slow: cusk, every: 3s":           "runs only once",
+		"crash: cusk, for: 1s, every: 3s": "runs only once",
+		"crash: cusk, repeat_every: 3s":   "runs only once",
+		"crash: cusk, every: day 3":       "runs only once",
+		"say: hi, by: cusk, every: 3s":    "runs only once",
+		"crash: cusk, delay: 3s":          "to run the step later",
+		"crash: cusk, offset: 3s":         `"at" sets when`,
+	} {
+		_, err := Parse("-", []byte("format: 2\ncapitals: [arna, belo, cusk]\nscript: [{at: day 2, "+step+"}]"))
+		got := fmt.Sprint(err)
+		if !strings.Contains(got, want) || strings.Contains(got, "for: 3s") != strings.Contains(want, "for: 3s") {
+			t.Errorf("%s: want only the hint %s, got %s", step, want, got)
+		}
+	}
+}
