@@ -43,14 +43,27 @@ func (p *parser) length(v value) terms.Duration {
 	if n := spelling.Minutes(v.text); n > 0 && p.couldBeMonths(v, n) {
 		p.doubt(v, `"m" means minutes, so %dm is read as %s; use %[1]dmin if that is intended, or %[1]dmo for months`, n, d.Words())
 	}
+	if !isClassTime(v) {
+		p.noteSeconds(d.Nominal())
+	}
 	return d
 }
+
+// noteSeconds sets [Scenario.UsesSeconds] if an amount of scenario time is not a whole number of minutes.
+func (p *parser) noteSeconds(d terms.Duration) {
+	if d%terms.Minute != 0 {
+		p.scenario.UsesSeconds = true
+	}
+}
+
+// isClassTime reports whether a duration is measured on the clock of a class, and not in scenario time.
+func isClassTime(v value) bool { return v.path == "talk" || strings.HasPrefix(v.path, "news") }
 
 // couldBeMonths reports whether n months would make sense at this place of the file.
 func (p *parser) couldBeMonths(v value, n int) bool {
 	key := v.path[strings.LastIndexByte(v.path, '.')+1:]
 	switch {
-	case n > 120, v.path == "talk", strings.HasPrefix(v.path, "news"): // the clock of a class
+	case n > 120, isClassTime(v):
 		return false
 	case slices.Contains([]string{"at", "after", "within", "replies_in"}, key) && !strings.HasPrefix(v.path, "plans"):
 		return terms.Months(n).Nominal() < p.scenario.Horizon || n <= 12 && !p.hasHorizon
@@ -104,6 +117,7 @@ func (p *parser) date(v value) (at terms.Instant, isDay bool) {
 		p.doubt(v, `the end of %s is read as a UTC offset, giving %s; `+
 			`use a single time instead of a range, or put "UTC" before the offset`, quote(v.text), p.local(at))
 	}
+	p.noteSeconds(terms.Duration(at.Time().Second()))
 	return at, isDay
 }
 
@@ -244,6 +258,7 @@ func (p *parser) point(v value) (at terms.Instant, isWholeDay bool) {
 		p.reject(v, "%v", err)
 		return s.Start, false
 	}
+	p.noteSeconds(since)
 	return s.Charter.Zone.Midnight(s.Start).Add(since), isWholeDay
 }
 

@@ -288,6 +288,6 @@ func (r *run) decisionOf(plan string) int {
 // day writes an instant as text, such as "day 3, 14:00". Day 1 is the date on which the scenario
 // starts.
 func day(r *sim.Report, at terms.Instant) string {
-	zone := r.Scenario.Charter.Zone
-	return fmt.Sprintf("day %d, %s", at.Sub(zone.Midnight(r.Scenario.Start))/terms.Day+1, zone.Time(at).Format("15:04"))
+	w := report.WordsIn(r.Scenario)
+	return fmt.Sprintf("day %d, %s", w.Day(at), w.Clock(at))
 }

@@ -29,7 +29,7 @@ type Stepped struct {
 func ServeStepped(ctx context.Context, played *scenarios.Scenario) (s *Stepped, err error) {
 	s = &Stepped{page: page.NewLive(&played.Charter)}
 	notes := func([]terms.Entry) []page.Note { return s.notes }
-	s.page.SetTyped(page.Typed{Notes: notes, InDays: played.Dating == scenarios.DayNumbers})
+	s.page.SetTyped(page.Typed{Notes: notes, InDays: played.Dating == scenarios.DayNumbers, Seconds: played.UsesSeconds})
 	handler := s.page.Handler()
 	s.Server, err = LocalOn(ctx, 0, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		s.opened.Store(true)

@@ -18,6 +18,7 @@ type Words struct {
 	inRows   bool                            // write times as the column AT has them, and a line of the file as file:N
 	isoDates bool                            // write 2025-03-09 outside of rows, too
 	saysZone bool                            // write the zone after each time
+	seconds  bool                            // write the seconds of each time
 	saysYes  bool                            // write the value of a flag that is set, too
 	verbose  bool                            // leave out nothing: List names all capitals, however many they are
 	latest   int                             // if not 0: only this many violations and accusations are listed, the latest ones
@@ -51,7 +52,7 @@ func WordsForCommands(charter *terms.Charter) Words {
 // WordsIn returns the [Words] for a scenario. They know the titles of its plans from the start.
 func WordsIn(s *scenarios.Scenario) Words {
 	w := newWords(&s.Charter)
-	w.scenario, w.dating = s, s.Dating
+	w.scenario, w.dating, w.seconds = s, s.Dating, s.UsesSeconds
 	for i := range s.Plans {
 		w.plans[s.Plans[i].ID] = &s.Plans[i].Draft
 	}

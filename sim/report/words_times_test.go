@@ -56,3 +56,42 @@ func TestPrintedNamesAndDaysCanBeTyped(t *testing.T) {
 		}
 	}
 }
+
+func TestTimesShowSecondsExactlyIfTheFileUsesThem(t *testing.T) {
+	const head = "format: 2\ncapitals: [a, b, c]\n"
+	random := rand.New(rand.NewPCG(1, 0))
+	for _, x := range []struct {
+		line           string
+		isScenarioTime bool
+	}{
+		{"script: [{at: 1h%ds, crash: a}]", true},
+		{"script: [{at: 1h..2h%ds, crash: a}]", true},
+		{"script: [{at: 'day 2 10:00:%02d', crash: a}]", true},
+		{"script: [{at: 1h, crash: a, for: 1h%ds}]", true},
+		{"script: [{at: 1h, crash: a, until: 2h%ds}]", true},
+		{"expect: [{at: 1h%ds, leader: a}]", true},
+		{"procedure: {rule: unanimous, window: 1h%ds}", true},
+		{"start: 2025-03-02 10:00:%02d", true},
+		{"script: [{at: 1h, slow: a, by: 1m%ds}]", false},
+		{"talk: 1h%ds", false},
+	} {
+		for _, seconds := range []int{0, 1 + random.IntN(59)} {
+			line := fmt.Sprintf(x.line, seconds)
+			s, err := scenarios.Parse("", []byte(head+line))
+			if err != nil {
+				t.Fatal(err)
+			}
+			at := s.Start.Add(terms.Day + terms.Duration(random.IntN(1e6)))
+			want := at
+			if seconds == 0 || !x.isScenarioTime {
+				want -= at % 60
+			}
+			w := report.WordsIn(s)
+			for _, shown := range []string{w.When(at), fmt.Sprintf("Day %d · %s", w.Day(at), w.Clock(at))} {
+				if got, err := w.ReadTime(shown); got != want {
+					t.Errorf("%s: %q is read as %v (%v), want %v", line, shown, got, err, want)
+				}
+			}
+		}
+	}
+}

@@ -5,7 +5,6 @@ import (
 	"io"
 	"strings"
 
-	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/report"
 	prose "github.com/parley-sim/parley/sim/report/text"
@@ -24,7 +23,7 @@ func WriteVerbose(w io.Writer, s *scenarios.Scenario, answers []*Answer, o repor
 
 func write(w io.Writer, s *scenarios.Scenario, answers []*Answer, o report.Options, verbose bool) error {
 	for i, a := range answers {
-		p := &printer{Page: prose.NewPage(prose.Options(o)), words: words{report.WordsIn(s)}, answer: a, verbose: verbose}
+		p := &printer{Page: prose.NewPage(prose.Options(o)), words: wordsIn(s), answer: a, verbose: verbose}
 		if i == 0 {
 			p.writePara(prose.Faint, "", "", fmt.Sprintf("%s · seed %d", a.Scenario, a.Seed))
 			if added := report.AddedSteps(s); added != "" {
@@ -106,7 +105,7 @@ func (p *printer) writeStory() {
 func (p *printer) writeCauses() {
 	width, last, kind := 0, "", Political
 	for _, c := range p.answer.Causes {
-		width = max(width, len(p.day(c.At))+1)
+		width = max(width, len(p.words.day(c.At))+1)
 	}
 	for _, c := range p.answer.Causes {
 		mark, look := "  ", prose.Plain
@@ -116,7 +115,7 @@ func (p *printer) writeCauses() {
 				p.writeHeading("Meanwhile, on the nodes")
 			}
 		}
-		day := p.day(c.At)
+		day := p.words.day(c.At)
 		if day == last {
 			day = ""
 		} else {
@@ -149,8 +148,6 @@ func (p *printer) writeCause(look prose.Look, first, indent string, c *Cause) {
 	}
 	flush()
 }
-
-func (p *printer) day(at terms.Instant) string { return fmt.Sprintf("day %d", p.words.Day(at)) }
 
 func (a *Answer) untried() int {
 	t := &a.Tried

@@ -5,19 +5,33 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/report"
 	prose "github.com/parley-sim/parley/sim/report/text"
 )
 
 // words writes capitals, plans, terms and times as the run's report does. Its own methods write
 // what only this package needs.
-type words struct{ report.Words }
+type words struct {
+	report.Words
+	usesSeconds bool // see [scenarios.Scenario.UsesSeconds]
+}
+
+func wordsIn(s *scenarios.Scenario) words { return words{report.WordsIn(s), s.UsesSeconds} }
+
+// day writes "day 6". In a scenario that uses seconds, the day alone says too little, so it adds the time.
+func (w words) day(at terms.Instant) string {
+	if w.usesSeconds {
+		return fmt.Sprintf("day %d %s", w.Day(at), w.Clock(at))
+	}
+	return fmt.Sprintf("day %d", w.Day(at))
+}
 
 // termName names a term by its title, or by its id if it has none.
 func (w words) termName(id string) string { return w.Terms([]string{id}) }
 
 // statusText writes the state of a plan at the end of a run: "EXPIRED on 1 December 2023, 05:00".
-func (w words) statusText(v *terms.PlanView) string {
+func statusText(w report.Words, v *terms.PlanView) string {
 	state, rest, _ := w.OwnState(v)
 	if a := v.Agreement; a != nil && (a.Status == terms.Expired || a.Status == terms.Collapsed) {
 		state = "ADOPTED, then " + state
@@ -27,9 +41,9 @@ func (w words) statusText(v *terms.PlanView) string {
 
 // endingText writes an outcome: "adopted on day 2 in version 3, in force until day 30".
 func (w words) endingText(e *Ending) string {
-	text, until := string(e.Outcome), " on day "
+	text, until := string(e.Outcome), " on "
 	if e.DecidedAt != nil {
-		text += fmt.Sprintf(" on day %d", w.Day(*e.DecidedAt))
+		text += " on " + w.day(*e.DecidedAt)
 	}
 	if e.Version > 1 {
 		text = fmt.Sprintf("version %d %s", e.Version, text)
@@ -40,7 +54,7 @@ func (w words) endingText(e *Ending) string {
 	case terms.Awaiting:
 		return text + ", not yet in force"
 	case terms.InForce:
-		text, until = text+", in force", " until day "
+		text, until = text+", in force", " until "
 	default:
 		text += ", " + string(e.Agreement)
 	}
@@ -48,10 +62,10 @@ func (w words) endingText(e *Ending) string {
 		return text
 	}
 	last := *e.Until
-	if e.Agreement == terms.InForce {
+	if e.Agreement == terms.InForce && !w.usesSeconds {
 		last-- // what ends at midnight holds until the day before, as in the report
 	}
-	return text + fmt.Sprint(until, w.Day(last))
+	return text + until + w.day(last)
 }
 
 // inStage writes " in stage 1" or, if the file names the stage, " in the stage “parties”".

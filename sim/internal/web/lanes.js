@@ -549,11 +549,12 @@ export class Lanes {
     }
     // The time of day at which each moment of the axis begins, if there is room.
     free = -1e9;
+    const clockWidth = run.seconds ? 48 : 30;
     for (const p of run.axis.moments) {
       const px = this.px(p.x0);
-      if (px < 0 || px > this.width - 30 || px < free || this.px(p.x1) - px < 60) continue;
+      if (px < 0 || px > this.width - clockWidth || px < free || this.px(p.x1) - px < 60) continue;
       g.fillText(clock(p.s0, run), px, 22);
-      free = px + 40;
+      free = px + clockWidth + 10;
     }
     this.drawRaftRuler(g);
   }

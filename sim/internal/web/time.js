@@ -21,7 +21,8 @@ function dayNumber(s, run) {
 
 export function clock(s, run) {
   const d = local(s, run);
-  return `${two(d.getUTCHours())}:${two(d.getUTCMinutes())}`;
+  const seconds = run.seconds ? `:${two(d.getUTCSeconds())}` : "";
+  return `${two(d.getUTCHours())}:${two(d.getUTCMinutes())}${seconds}`;
 }
 
 export function shortDate(s, run) {

@@ -29,6 +29,7 @@ func filmOf(run *Run) filmRun {
 	s := run.Scenario
 	f := filmRun{ID: s.ID, Title: cmp.Or(report.Clean(s.Title), s.ID), About: append(report.Preface(run.forReport()), report.OwnLimits(run.forReport())...), Seed: run.Seed, On: report.Clean(run.On),
 		Failed: report.Clean(run.Failed), StartsAt: int64(s.Start), Dating: int(s.Dating), Zone: int(s.Charter.Zone), Political: run.NoMachines, Capitals: capitalsOf(&s.Charter), AtStart: workbench.NewConference(s).Moment("", false)}
+	f.Seconds = s.UsesSeconds
 	if s.Dating != scenarios.DayNumbers && s.Charter.Zone == 0 { // the script names any other zone beside the time
 		f.About = append(f.About, "All times are in UTC.")
 	}

@@ -282,3 +282,17 @@ func FuzzFilm(f *testing.F) {
 		}
 	})
 }
+
+func TestThePageShowsSecondsIfTheFileUsesThem(t *testing.T) {
+	for at, want := range map[string]bool{"21s": true, "120s": false} {
+		run := play(t, "s.yaml", []byte("format: 2\ncapitals: [a, b, c]\nscript: [{at: "+at+", say: hello, by: a}]"))
+		if got := filmOf(run).Seconds; got != want {
+			t.Errorf("with a step at %s, Seconds is %v", at, got)
+		}
+		live := NewLive(&run.Scenario.Charter)
+		live.SetTyped(Typed{Seconds: want})
+		if got := live.words().Clock(21); (got == "00:00:21") != want {
+			t.Errorf("with a step at %s, the live page writes %s", at, got)
+		}
+	}
+}

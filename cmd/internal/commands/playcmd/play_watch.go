@@ -16,6 +16,7 @@ import (
 
 func (p *player) mark() error {
 	mark := connect.PlayMark{Page: p.page.Address, InDays: p.game.Script.Own.Dating == scenarios.DayNumbers}
+	mark.UsesSeconds = p.game.Script.Own.UsesSeconds
 	return os.WriteFile(filepath.Join(p.folder, connect.PlayedFile), []byte(console.JSONLine(mark)), 0o600)
 }
 

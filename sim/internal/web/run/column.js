@@ -144,7 +144,8 @@ export class Column {
    * @param {Place[]} all
    */
   setPlaces(all) {
-    this.story.set(all.map((p) => ({ time: p.time, sign: p.sign, ...(p.run === this.run ? { story: p.story, then: p.then } : null) })));
+    this.story.set(all.map((p) => ({ time: this.run.seconds ? `${p.time} ${p.hour}` : p.time, sign: p.sign,
+      ...(p.run === this.run ? { story: p.story, then: p.then } : null) })));
   }
 
   /**

@@ -505,6 +505,7 @@
         political: Boolean(film2.political),
         dating: film2.dating,
         zone: film2.zone ?? 0,
+        seconds: Boolean(film2.seconds),
         agreements: []
       });
       this.raftEnd = 0;
@@ -894,7 +895,8 @@
   }
   function clock(s2, run) {
     const d = local(s2, run);
-    return `${two(d.getUTCHours())}:${two(d.getUTCMinutes())}`;
+    const seconds = run.seconds ? `:${two(d.getUTCSeconds())}` : "";
+    return `${two(d.getUTCHours())}:${two(d.getUTCMinutes())}${seconds}`;
   }
   function shortDate(s2, run) {
     const d = local(s2, run);
@@ -5013,11 +5015,12 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         free = px + width + 10;
       }
       free = -1e9;
+      const clockWidth = run.seconds ? 48 : 30;
       for (const p of run.axis.moments) {
         const px = this.px(p.x0);
-        if (px < 0 || px > this.width - 30 || px < free || this.px(p.x1) - px < 60) continue;
+        if (px < 0 || px > this.width - clockWidth || px < free || this.px(p.x1) - px < 60) continue;
         g.fillText(clock(p.s0, run), px, 22);
-        free = px + 40;
+        free = px + clockWidth + 10;
       }
       this.drawRaftRuler(g);
     }
@@ -5777,7 +5780,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     const { knots } = frame.scale;
     const [first, last] = [knots[0].at, knots[knots.length - 1].at];
     const isShort = last - first < DAY;
-    const unitOf = (at3) => isShort ? Math.floor(at3 / 60) : midnight(at3, run);
+    const shortUnit = run.seconds ? 1 : 60;
+    const unitOf = (at3) => isShort ? Math.floor(at3 / shortUnit) : midnight(at3, run);
     const events = knots.map((knot) => knot.at).filter((at3, i, all) => i === 0 || unitOf(at3) !== unitOf(all[i - 1]));
     const times = isShort ? events : events.map((at3) => Math.max(first, midnight(at3, run)));
     const decided = new Set(decisions.map(unitOf));
@@ -6842,7 +6846,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {Place[]} all
      */
     setPlaces(all) {
-      this.story.set(all.map((p) => ({ time: p.time, sign: p.sign, ...p.run === this.run ? { story: p.story, then: p.then } : null })));
+      this.story.set(all.map((p) => ({
+        time: this.run.seconds ? `${p.time} ${p.hour}` : p.time,
+        sign: p.sign,
+        ...p.run === this.run ? { story: p.story, then: p.then } : null
+      })));
     }
     /**
      * @param {Place} place
