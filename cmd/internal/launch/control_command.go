@@ -18,7 +18,7 @@ var (
 	pageRepairs  = []string{"restart", "heal"}
 	pageCommands = append([]string{"propose", "amend", "consent", "object", "veto", "crash", "isolate", "skip"},
 		pageRepairs...)
-	pageFlags = []string{"set", "drop", "citing", "version", "as"}
+	pageFlags = []string{"set", "drop", "citing", "replaces", "version", "as"}
 )
 
 // pageCommand is a command line whose parts are told apart, so that no text can become a flag.

@@ -25,6 +25,18 @@ Exit status:
   2  invalid arguments, or no cluster was found
   3  a technical failure, such as a lost quorum`
 
+const termsHelp = `Shows the terms that are in force on a cluster, the agreement that each comes
+from, and any contradictions between agreements.
+
+Examples:
+  parley terms
+  parley terms --json
+
+Exit status:
+  0  success, even if no terms are in force
+  2  invalid arguments, or no cluster was found
+  3  a technical failure, such as a lost quorum`
+
 const planHelp = `Shows a plan's current terms, each capital's vote, and the outcome so far.
 
 Examples:
