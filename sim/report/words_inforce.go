@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/internal/inforce"
@@ -28,14 +29,47 @@ func (w Words) TermsInForce(plans []terms.PlanView) inforce.Told {
 			t.Notes = append(t.Notes, fmt.Sprintf("In all, %d pairs of agreements contradict each other.", len(t.Contradictions)))
 			break
 		}
-		t.Notes = append(t.Notes, fmt.Sprintf("%s and %s give %s different values. Both bind %s. Neither replaces the other.",
-			w.Plan(c.Plans[0]), w.Plan(c.Plans[1]), w.Terms(c.Terms), w.Amid(c.Capitals)))
+		t.Notes = append(t.Notes, w.contradiction(c))
+	}
+	if slices.ContainsFunc(t.Contradictions, needsRemedy) {
+		t.Notes = append(t.Notes, contradictionRemedy)
 	}
 	return t
 }
 
+const contradictionRemedy = `To end an earlier agreement, name it in a new plan, with "replaces" or --replaces.`
+
+func needsRemedy(c inforce.Contradiction) bool { return !c.IsReplacement }
+
+func (w Words) contradiction(c inforce.Contradiction) string {
+	earlier, later := w.Plan(c.Plans[0]), w.Plan(c.Plans[1])
+	note := fmt.Sprintf("%s and %s give %s different values. Both bind %s.",
+		earlier, later, w.Terms(c.Terms), w.Amid(c.Capitals))
+	if c.IsReplacement {
+		return fmt.Sprintf("%s %s replaces %s once it also binds %s.", note, later, earlier, w.Amid(c.Missing))
+	}
+	return note + " Neither replaces the other."
+}
+
+// pastContradictions words those that are over. It names the remedy, unless the notes of the table do.
+func (w Words) pastContradictions(t inforce.Table) (notes []string) {
+	for i, c := range t.Past {
+		if i == mostContradictions {
+			notes = append(notes, fmt.Sprintf("In all, %d pairs of agreements contradicted each other for a time.", len(t.Past)))
+			break
+		}
+		notes = append(notes, fmt.Sprintf("%s and %s gave %s different values while both bound %s. That ended on %s.",
+			w.Plan(c.Plans[0]), w.Plan(c.Plans[1]), w.Terms(c.Terms), w.Amid(c.Capitals), w.since(c.Until)))
+	}
+	neededRemedy := func(c inforce.PastContradiction) bool { return needsRemedy(c.Contradiction) }
+	if slices.ContainsFunc(t.Past, neededRemedy) && !slices.ContainsFunc(t.Contradictions, needsRemedy) {
+		notes = append(notes, contradictionRemedy)
+	}
+	return notes
+}
+
 func (w Words) tableOf(plans []terms.PlanView) inforce.Table {
-	return inforce.Of(w.charter, plans, w.book.AdoptionIndex)
+	return inforce.Of(w.charter, plans, w.book.AdoptionIndex, w.DraftOf)
 }
 
 // endOfRow words the column UNTIL.
@@ -56,6 +90,7 @@ func (w Words) endOfRow(r *inforce.Row) string {
 // termsAtEnd returns the table at the end of a run. The Words must have taken its record.
 func (w Words) termsAtEnd(run *Run) inforce.Told {
 	t := w.TermsInForce(run.Report.Plans)
+	t.Past = inforce.Past(w.charter, run.Report.Plans, w.book.AdoptionIndex, w.DraftOf, run.Report.Record)
 	if !run.hasIndexes() {
 		return t.WithoutIndexes()
 	}
@@ -64,15 +99,22 @@ func (w Words) termsAtEnd(run *Run) inforce.Told {
 
 // termsInForce writes the table at the end of a run. Of a single agreement, the result has told all.
 func (p *page) termsInForce(w Words, run *Run) {
-	if t := w.termsAtEnd(run); t.Agreements > 1 && len(t.Rows) > 0 {
+	t := w.termsAtEnd(run)
+	if t.Agreements > 1 && len(t.Rows) > 0 {
 		t.Print(p.Page)
+		p.Gap()
+	}
+	if len(t.Past) > 0 {
+		p.Gap()
+		inforce.PrintNotes(p.Page, w.withZone().pastContradictions(t.Table))
 		p.Gap()
 	}
 }
 
 // newContradictions remarks on the contradictions that a move on a plan has brought about.
 func (w Words) newContradictions(before, after inforce.Table, plan string) (remarks []rows.Effect) {
-	for _, c := range after.NewSince(before) {
+	added := after.NewSince(before)
+	for _, c := range added {
 		other, own := c.Plans[0], c.Plans[1]
 		if other == plan {
 			other, own = own, other
@@ -90,6 +132,10 @@ func (w Words) newContradictions(before, after inforce.Table, plan string) (rema
 	if more := len(remarks) - mostContradictions; more > 0 {
 		rest := "and " + text.Count(more, "more difference") + `: see "parley plans"`
 		remarks = append(remarks[:mostContradictions], rows.Effect{Text: rest, Look: text.Unsure})
+	}
+	if slices.ContainsFunc(added, needsRemedy) {
+		remedy := "to end an earlier agreement, propose a new plan with --replaces"
+		remarks = append(remarks, rows.Effect{Text: remedy, Look: text.Unsure})
 	}
 	return remarks
 }

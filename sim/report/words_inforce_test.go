@@ -53,6 +53,77 @@ func TestAnAnswerRemarksOnANewContradiction(t *testing.T) {
 	}
 }
 
+// twoPlans has two agreements of the same capitals, adopted on days 2 and 4.
+const twoPlans = `format: 2
+capitals: [north, south]
+procedure: {rule: unanimous, window: 5d}
+plans: {first: {%s}, second: {%s}}
+script:
+  - {at: day 1, propose: first, by: north}
+  - {at: day 2, consent: first, by: south}
+  - {at: day 3, propose: second, by: north}
+  - {at: day 4, consent: second, by: south}
+`
+
+func TestOnlyDifferentValuesContradict(t *testing.T) {
+	for values, want := range map[[2]string]bool{
+		{"48 hours", "2 days"}:          false,
+		{"1 year", "12 months"}:         false,
+		{"two weeks", "14d"}:            false,
+		{"1,000 troops", "1000 troops"}: false,
+		{"10km", "10.0 km"}:             false,
+		{"500m", "500 m"}:               false,
+		{"two", "2"}:                    false,
+		{"5 million", "5,000,000"}:      false,
+		{"48 hours", "3 days"}:          true,
+		{"1 month", "30 days"}:          true,
+		{"10 km", "10 miles"}:           true,
+		{"5 million", "5"}:              true,
+		{"5.000", "5"}:                  true,
+		{"-5", "5"}:                     true,
+		{"0600 hours", "25 days"}:       true,
+		{"2 days before", "48h after"}:  true,
+	} {
+		plan := func(i int) string { return fmt.Sprintf("terms: {rule: %q}", values[i]) }
+		got := text(t, play(t, parse(t, fmt.Sprintf(twoPlans, plan(0), plan(1)))), wideRows)
+		if strings.Contains(got, "different values") != want || strings.Contains(got, "--replaces") != want {
+			t.Errorf("%q: want a contradiction and its remedy: %v, got\n%s", values, want, got)
+		}
+	}
+}
+
+func TestOwnLengthsDoNotContradict(t *testing.T) {
+	src := fmt.Sprintf(twoPlans, "terms: {length: 60d}, lasts: length", "terms: {length: 90d}, lasts: length")
+	for _, horizon := range []string{"horizon: 10d\n", "horizon: 100d\n"} {
+		if got := jsonText(t, play(t, parse(t, horizon+src))); !strings.Contains(got, `"contradictions":[]}`) {
+			t.Errorf("want no contradiction in\n%s", got)
+		}
+	}
+}
+
+func TestAPastContradictionIsReported(t *testing.T) {
+	const note = "first and second gave buffer different values while both bound North and South. That ended on day 22"
+	const key = `"contradictions":[],"past_contradictions":[{"plans":["first","second"],"terms":["buffer"]`
+	for clause, want := range map[string]bool{"": true, ", starts: 18d": false, ", replaces: first": false} {
+		src := fmt.Sprintf(twoPlans, "terms: {buffer: 10 km}, lasts: 20d", "terms: {buffer: 30 km}"+clause)
+		run := play(t, parse(t, src))
+		if got := text(t, run, wideRows); strings.Contains(got, note) != want {
+			t.Errorf("%q: want the note: %v, got\n%s", clause, want, got)
+		}
+		if got := jsonText(t, run); strings.Contains(got, key) != want {
+			t.Errorf("%q: want the key: %v, got\n%s", clause, want, got)
+		}
+	}
+}
+
+func TestAContradictionNamesWhomAReplacementWaitsFor(t *testing.T) {
+	src := strings.Replace(twoBuffers, "border: {", "border: {replaces: truce, ", 1)
+	got := text(t, play(t, parse(t, "horizon: 10d\n"+src+"  - {at: day 4, consent: border, by: south}\n")), wideRows)
+	if !strings.Contains(got, "border replaces truce once it also binds North.") || strings.Contains(got, "Neither") {
+		t.Errorf("want the missing capital in\n%s", got)
+	}
+}
+
 func jsonText(t *testing.T, run *report.Run) string {
 	t.Helper()
 	b, err := json.Marshal(report.JSON([]report.Run{*run}))

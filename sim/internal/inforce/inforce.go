@@ -15,6 +15,7 @@ type Table struct {
 	Agreements     int   // how many are in force, with or without terms
 	Rows           []Row // by term, and then in the order of adoption
 	Contradictions []Contradiction
+	Past           []PastContradiction // only at the end of a run: see [Past]
 }
 
 // Row is the value that one agreement gives a term.
@@ -34,36 +35,44 @@ type Contradiction struct {
 	Plans    [2]string `json:"plans"`    // in the order of adoption
 	Terms    []string  `json:"terms"`    // to which they give different values
 	Capitals []string  `json:"capitals"` // that both bind
+
+	IsReplacement bool     `json:"-"` // the later plan says that it replaces the earlier one
+	Missing       []string `json:"-"` // the capitals for which that replacement waits
 }
 
 // Of returns the table for the plans of a conference. indexOf returns the index of the entry that adopted a plan.
-func Of(charter *terms.Charter, plans []terms.PlanView, indexOf func(*terms.PlanView) uint64) Table {
-	var agreed []*terms.PlanView
-	for i := range plans {
-		if a := plans[i].Agreement; a != nil && a.Status == terms.InForce {
-			agreed = append(agreed, &plans[i])
-		}
-	}
+func Of(charter *terms.Charter, plans []terms.PlanView, indexOf func(*terms.PlanView) uint64, drafts Drafts) Table {
+	agreed := inOrderOfAdoption(plans, indexOf, func(a *terms.Agreement) bool { return a.Status == terms.InForce })
 	if agreed == nil {
 		return Table{}
 	}
-	slices.SortStableFunc(agreed, func(a, b *terms.PlanView) int {
-		return cmp.Or(cmp.Compare(a.DecidedAt, b.DecidedAt), cmp.Compare(indexOf(a), indexOf(b)))
-	})
-	t, byTerm := Table{Agreements: len(agreed)}, termOrder(charter)
+	t, comparer := Table{Agreements: len(agreed)}, newComparer(charter, drafts)
 	for i, v := range agreed {
 		for _, s := range v.Terms {
 			t.Rows = append(t.Rows, Row{s.Term, s.Value, v.ID, v.Version, indexOf(v), v.Agreement.Until, v.Agreement.While})
 		}
 		for _, earlier := range agreed[:i] {
-			if c, found := contradiction(earlier, v); found {
-				slices.SortFunc(c.Terms, byTerm)
+			if c, found := contradiction(comparer, earlier, v); found {
 				t.Contradictions = append(t.Contradictions, c)
 			}
 		}
 	}
-	slices.SortStableFunc(t.Rows, func(a, b Row) int { return byTerm(a.Term, b.Term) })
+	slices.SortStableFunc(t.Rows, func(a, b Row) int { return comparer.byTerm(a.Term, b.Term) })
 	return t
+}
+
+// inOrderOfAdoption returns the plans whose agreements pass a test.
+func inOrderOfAdoption(plans []terms.PlanView, indexOf func(*terms.PlanView) uint64,
+	test func(*terms.Agreement) bool) (agreed []*terms.PlanView) {
+	for i := range plans {
+		if a := plans[i].Agreement; a != nil && test(a) {
+			agreed = append(agreed, &plans[i])
+		}
+	}
+	slices.SortStableFunc(agreed, func(a, b *terms.PlanView) int {
+		return cmp.Or(cmp.Compare(a.DecidedAt, b.DecidedAt), cmp.Compare(indexOf(a), indexOf(b)))
+	})
+	return agreed
 }
 
 // termOrder compares terms by name. The order of the charter would not do: a cluster with an open agenda
@@ -77,14 +86,8 @@ func termOrder(charter *terms.Charter) func(a, b string) int {
 	return func(a, b string) int { return cmp.Or(cmp.Compare(name(a), name(b)), cmp.Compare(a, b)) }
 }
 
-func contradiction(a, b *terms.PlanView) (c Contradiction, found bool) {
-	c.Plans = [2]string{a.ID, b.ID}
-	for _, s := range a.Terms {
-		differs := func(other terms.Setting) bool { return other.Term == s.Term && !other.Value.Equal(s.Value) }
-		if slices.ContainsFunc(b.Terms, differs) {
-			c.Terms = append(c.Terms, s.Term)
-		}
-	}
+func contradiction(comparer *comparer, a, b *terms.PlanView) (c Contradiction, found bool) {
+	c.Plans, c.Terms = [2]string{a.ID, b.ID}, comparer.differingTerms(a, b)
 	if c.Terms == nil {
 		return c, false
 	}
@@ -92,6 +95,9 @@ func contradiction(a, b *terms.PlanView) (c Contradiction, found bool) {
 		if slices.Contains(b.Agreement.Bound, id) {
 			c.Capitals = append(c.Capitals, id)
 		}
+	}
+	if c.IsReplacement = comparer.replaces(b, a); c.IsReplacement {
+		c.Missing = a.Agreement.NotBoundBy(b.Agreement)
 	}
 	return c, c.Capitals != nil
 }

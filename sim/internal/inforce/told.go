@@ -68,7 +68,12 @@ func (t Told) Print(p *text.Page) {
 	p.Gap()
 	p.Para(text.Bold, "", "", "Terms in force")
 	p.Table("", []bool{indexColumn: hasIndexes}, lines)
-	for _, note := range t.Notes {
+	PrintNotes(p, t.Notes)
+}
+
+// PrintNotes writes notes about contradictions.
+func PrintNotes(p *text.Page, notes []string) {
+	for _, note := range notes {
 		p.Para(text.Plain, "Note    ", "        ", note)
 	}
 }
@@ -77,6 +82,8 @@ func (t Told) Print(p *text.Page) {
 type JSON struct {
 	Terms          []JSONRow       `json:"terms"`
 	Contradictions []Contradiction `json:"contradictions"`
+
+	Past []PastContradiction `json:"past_contradictions,omitempty"`
 }
 
 // JSONRow is a [Row] for programs.
@@ -92,7 +99,7 @@ type JSONRow struct {
 
 // JSON returns the table for encoding/json.
 func (t Table) JSON() JSON {
-	o := JSON{Terms: []JSONRow{}, Contradictions: append([]Contradiction{}, t.Contradictions...)}
+	o := JSON{Terms: []JSONRow{}, Contradictions: append([]Contradiction{}, t.Contradictions...), Past: t.Past}
 	for _, r := range t.Rows {
 		row := JSONRow{r.Term, sim.FileValue(r.Value), r.Plan, r.Version, r.Index, nil, r.While}
 		if r.Until != 0 {

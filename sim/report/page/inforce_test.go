@@ -112,7 +112,13 @@ func TestTheTermsInForceDependOnTheRecordAlone(t *testing.T) {
 			state := terms.New(terms.Options{NoHashes: true, Verify: func(*terms.Submission, []byte) bool { return true }})
 			var streamed []filmTerms
 			var told inforce.Told
+			lasted := map[[2]string]terms.Instant{} // until when each contradiction held
 			for i := range record {
+				for _, c := range told.Contradictions {
+					if now := record[i].Move.Time; now > record[i-1].Move.Time {
+						lasted[c.Plans] = now
+					}
+				}
 				state.Apply(&record[i].Move)
 				cluster.Take(&record[i])
 				live.Move(&record[i])
@@ -129,6 +135,16 @@ func TestTheTermsInForceDependOnTheRecordAlone(t *testing.T) {
 				}
 			}
 			checkPrinted(t, run.forReport(), told)
+			for _, c := range told.Contradictions {
+				delete(lasted, c.Plans)
+			}
+			past := map[[2]string]terms.Instant{}
+			for _, c := range inforce.Past(charter, state.Plans(), cluster.Book().AdoptionIndex, cluster.DraftOf, record) {
+				past[c.Plans] = c.Until
+			}
+			if !reflect.DeepEqual(past, lasted) {
+				t.Errorf("the past contradictions are %v, want %v", past, lasted)
+			}
 			direct, err := sim.Play(t.Context(), run.Scenario, sim.Options{On: sim.Direct})
 			if err != nil {
 				t.Fatal(err)
