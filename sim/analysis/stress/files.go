@@ -39,6 +39,8 @@ func (r *Result) expectations(f *Finding, c Change) []string {
 		return "{plan: " + scenarios.WriteText(c.ID) + ", agreement: in-force, at: " + r.scenario.WriteTime(r.offset(at)) + only(!is, ", not: true") + "}"
 	}
 	switch how := account.Change(c.How); {
+	case c.changesSuccessor() && !c.OtherText:
+		return []string{outcome(), r.expectReplacement(c, now.Agreement, was.Agreement)}
 	case how == account.ChangedOutcome:
 	case how == account.ChangedBound:
 		return append([]string{outcome(), r.expectTie(now, was)}, expectNoConsent(f, now, was)...)
@@ -58,6 +60,17 @@ func (r *Result) expectations(f *Finding, c Change) []string {
 		return []string{outcome(), inForce(now.Agreement.Until-1, true)}
 	}
 	return []string{outcome()}
+}
+
+// expectReplacement says whether an agreement is replaced. An expectation cannot name the successor,
+// so the time tells two replacements apart.
+func (r *Result) expectReplacement(c Change, now, was *terms.Agreement) string {
+	keys, isReplaced := "plan: "+scenarios.WriteText(c.ID)+", outcome: replaced", c.ReplacedBy != ""
+	if isReplaced && c.Was.ReplacedBy != "" {
+		keys += ", at: " + r.scenario.WriteTime(r.offset(min(now.Until, was.Until)))
+		isReplaced = now.Until <= was.Until
+	}
+	return "{" + keys + only(!isReplaced, ", not: true") + "}"
 }
 
 // expectTie returns an expectation about who is bound that holds with the fault, and not without it.

@@ -224,6 +224,9 @@ func (o Outcome) phrase() string {
 	if o.Agreement == "" || o.Agreement == terms.InForce {
 		return votePhrases[o.Vote]
 	}
+	if o.ReplacedBy != "" {
+		return "is adopted and replaced by " + o.ReplacedBy
+	}
 	return "is adopted and " + agreementPhrases[o.Agreement]
 }
 
@@ -234,6 +237,10 @@ func (r *Result) became(equal []*Finding, c Change) string {
 		return "expires before " + r.since(planIn(r.base, c.ID).Agreement.Until)
 	case c.OtherText:
 		return "is adopted with different terms"
+	case c.changesSuccessor() && c.Agreement == terms.Collapsed:
+		return agreementPhrases[c.Agreement]
+	case c.changesSuccessor():
+		return "is " + c.state()
 	case how == account.ChangedBound:
 		return "is " + r.otherTies(equal, c.ID)
 	case how == account.ChangedStart, how == account.ChangedExtensions:

@@ -245,3 +245,38 @@ script:
 		t.Errorf("a consent is named as the cause in:\n%s", got)
 	}
 }
+
+func TestALostReplacementAltersUnlessTheAgreementCollapses(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south, isle]
+procedure: {members: [north, south, isle], rule: majority, window: 2d}
+horizon: 12d
+plans: {truce: {%s}, peace: {replaces: truce}}
+script:
+  - {at: day 1, propose: truce, by: [north, south]}
+  - {at: day 4, propose: peace, by: [north, isle]}
+  - {at: day 5, consent: peace, by: south}
+`
+	for keys, want := range map[string]stress.Effect{
+		"":          stress.Alters,
+		"lasts: 8d": stress.Alters,
+		"steps: {go: {by: north, within: 8d}}, collapses_after: 1": stress.Loses,
+	} {
+		r, printed := stressed(t, fmt.Sprintf(file, keys), quickly)
+		wantText(t, printed, "replaced by peace")
+		found := false
+		for _, f := range r.Findings {
+			c := f.Changes[0]
+			if f.Capital != "south" || c.ID != "truce" || c.Vote != terms.Adopted {
+				continue
+			}
+			found = true
+			if c.ReplacedBy != "" || c.Was.ReplacedBy != "peace" || f.Effect != want {
+				t.Errorf("%q: got the effect %q of %+v, want %q", keys, f.Effect, f.Changes, want)
+			}
+		}
+		if !found {
+			t.Errorf("%q: no fault of South prevents the replacement:\n%s", keys, printed)
+		}
+	}
+}

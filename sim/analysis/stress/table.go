@@ -151,6 +151,12 @@ func (c Change) state() string {
 	switch how := account.Change(c.How); {
 	case how == account.ChangedText:
 		return "with different terms"
+	case c.changesSuccessor() && c.ReplacedBy != "":
+		return "replaced by " + c.ReplacedBy
+	case c.changesSuccessor() && c.Agreement == terms.Collapsed:
+		return string(c.Agreement)
+	case c.changesSuccessor():
+		return "not replaced"
 	case how == account.ChangedStart && c.shorter:
 		return "never in force"
 	case how == account.ChangedStart:

@@ -29,7 +29,7 @@ func (f *changeFinder) addAgreements() {
 			continue
 		}
 		f.addDoneSteps(p, a)
-		if a.Since != 0 && a.Status != terms.InForce {
+		if a.Since != 0 && a.Status != terms.InForce && !isReplaced(planOf(f.base, id)) {
 			f.addExtension(p, a)
 			f.addDurations(p)
 			f.addViolations(p)

@@ -109,6 +109,8 @@ type Ending struct {
 	Version   int            `json:"version"`             // the last version of the plan; 0 if nobody proposed it
 	DecidedAt *terms.Instant `json:"decided_at"`          // null if the plan is still open
 	Until     *terms.Instant `json:"until,omitempty"`     // when the agreement ends or ended; nil if there is no agreement, or no known end
+
+	ReplacedBy string `json:"replaced_by,omitempty"` // the plan that replaced the agreement, whose status is then expired
 }
 
 // Crossing has the limits of one capital that an agreement does not respect: its red lines and

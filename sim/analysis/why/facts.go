@@ -207,7 +207,7 @@ func (x *changeSearch) withoutFaults(told *account.Plan) string {
 	}
 	if late := was.DecidedAt.Sub(is.DecidedAt); late > 0 && is.DecidedAt != 0 {
 		text += fmt.Sprintf(" The faults delayed the decision by %s.", late.Words())
-	} else if was.Agreement != nil && was.Agreement.Since > is.Agreement.Since {
+	} else if hasStarted(was) && hasStarted(is) && was.Agreement.Since > is.Agreement.Since {
 		text += fmt.Sprintf(" The faults delayed entry into force by %s.", was.Agreement.Since.Sub(is.Agreement.Since).Words())
 	}
 	return text

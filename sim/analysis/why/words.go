@@ -56,7 +56,11 @@ func (w words) endingText(e *Ending) string {
 	case terms.InForce:
 		text, until = text+", in force", " until "
 	default:
-		text += ", " + string(e.Agreement)
+		if e.ReplacedBy != "" {
+			text += ", replaced by " + w.Plan(e.ReplacedBy)
+		} else {
+			text += ", " + string(e.Agreement)
+		}
 	}
 	if e.Until == nil {
 		return text

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
 )
 
 // choose returns the pairs that get a row: see the comment of the package.
@@ -77,7 +78,20 @@ func (x *comparison) isRelevant(p *pair) bool {
 	if p.isIdle || isUnderAgreement(&m.Move) && !x.bothAdopt() {
 		return false
 	}
-	return m.Plan == x.plan || m.Plan == "" && m.Verb != terms.VerbSay
+	if m.Plan == "" {
+		return m.Verb != terms.VerbSay
+	}
+	return m.Plan == x.plan || slices.Contains(x.successors, m.Plan)
+}
+
+// otherSuccessors returns what replaces the plan's agreement in each run, or nil if the runs agree on that.
+func (x *comparison) otherSuccessors() []string {
+	a := account.Successor(x.runs[Base].outcome.View.Agreement)
+	b := account.Successor(x.runs[Changed].outcome.View.Agreement)
+	if a == b || !x.bothAdopt() {
+		return nil
+	}
+	return []string{a, b}
 }
 
 func (x *comparison) bothAdopt() bool {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 )
 
 // This file compares what happened to a plan, for runs whose moves do not show the difference.
@@ -53,6 +54,8 @@ func isLike(a, b *terms.Event) bool {
 	switch {
 	case a.Kind != b.Kind:
 		return false
+	case a.Kind == terms.EventExpired:
+		return account.SuccessorIn(a) == account.SuccessorIn(b)
 	case a.Kind == terms.EventDecided:
 		return a.Detail == b.Detail && a.Version == b.Version
 	case a.Kind == terms.EventJoined || a.Kind == terms.EventOut || a.Kind == terms.EventViolation:

@@ -16,6 +16,8 @@ type comparison struct {
 	plan  string
 	runs  [2]*run
 	pairs []*pair // in the order in which they were due
+
+	successors []string // the plans that replace it in only one of the runs
 }
 
 // pair is a move in both runs. One of the two can be nil.
@@ -41,6 +43,7 @@ type identity struct {
 
 func compare(base, changed *sim.Report, plan string) *comparison {
 	x := &comparison{plan: plan, runs: [2]*run{read(base, plan), read(changed, plan)}}
+	x.successors = x.otherSuccessors()
 	known := map[identity]*pair{}
 	for side, r := range x.runs {
 		repeats := map[identity]int{}
