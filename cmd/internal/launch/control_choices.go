@@ -24,6 +24,8 @@ type planChoice struct {
 	ID    string            `json:"id"`
 	Title string            `json:"title"`
 	Terms map[string]string `json:"terms"`
+
+	Replaces []string `json:"replaces,omitempty"`
 }
 
 // choices reads the scenario as "parley propose" does. If it cannot be read, that command says why.
@@ -52,6 +54,7 @@ func choicesOf(charter *terms.Charter, plans []scenarios.Plan) choices {
 	}
 	for _, p := range plans {
 		plan := planChoice{ID: p.ID, Title: cmp.Or(p.Draft.Title, p.ID), Terms: map[string]string{}}
+		plan.Replaces = p.Draft.Replaces
 		for _, s := range p.Draft.Terms {
 			plan.Terms[s.Term] = writeForSet(s.Value)
 			offer(s.Term, s.Value)

@@ -191,3 +191,17 @@ func TestMovesFromATerminalDoNotRedirectAClick(t *testing.T) {
 	p.keys(kb.Escape)
 	p.awaitText(".panel", "Act as")
 }
+
+func TestTheFormOffersToReplaceAnAgreement(t *testing.T) {
+	skipIfShort(t)
+	m := harness.LocalCluster{T: t, Folder: filepath.Join(t.TempDir(), "talks")}
+	p := openPanel(t, "--data", m.Folder, "--dev", "north", "south")
+	m.Want(0, "propose truce --set zone=wide --as north,south")
+	p.awaitText(".in-force-terms", "wide")
+	p.press("Propose a plan…")
+	p.fill("Name", "peace")
+	p.fill("New term", "zone")
+	p.fill("with the value", "narrow")
+	p.run("truce", "Propose as North")
+	m.Want(0, "consent peace --as south", "REPLACED by peace")
+}

@@ -165,3 +165,28 @@ func TestALostVetoGetsNoComfortAboutSilence(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestAReplacementSurvivesARestartAndIsKept(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	dir, on := t.TempDir(), " --data talks --wait "+harness.Timeout.String()
+	want := typistIn(t, dir)
+	t.Cleanup(func() { _ = harness.ParleyCommand(t, dir, "down", "--data", "talks").Run() })
+	want(0, "up north south isle --detach --data talks")
+	want(0, "terms"+on, "No terms are in force.")
+	want(0, "propose Truce! --set buffer=10km --lasts 30d --as north"+on) // a file needs another id
+	want(1, "propose early --replaces Truce! --set buffer=30km --as north"+on, "has not been adopted")
+	want(2, "propose early --replaces early --set buffer=30km --as north"+on, "cannot replace itself")
+	want(0, "consent Truce! --as south,isle"+on)
+	want(0, "propose peace --replaces Truce! --set buffer=30km --as north"+on)
+	want(0, "terms"+on, "buffer 10km")
+	want(0, "consent peace --as south,isle"+on, "REPLACED by peace")
+	want(0, "down --data talks")
+	want(0, "terms --local"+on, "buffer 30km peace v1")
+	want(0, "up --detach --data talks")
+	want(0, "terms --json"+on, `"value": "30km"`, `"contradictions": []`)
+	want(0, "backup -o after"+on)
+	want(0, "verify after")
+	want(0, "record --keep kept.yaml"+on, "the outcome matches")
+	want(0, "run kept.yaml --json", `"replaced_by": "peace"`)
+}

@@ -10,7 +10,7 @@ import { TermSheet } from "../../../internal/web/termsheet.js";
 /** @import {Command} from "./commands.js" */
 /**
  * @typedef {object} Choices what the scenario offers; only the control address serves them
- * @property {{id: string, title: string, terms?: Record<string, string>}[]} plans
+ * @property {{id: string, title: string, terms?: Record<string, string>, replaces?: string[]}[]} plans
  * @property {Record<string, string[]>} values by term
  */
 /**
@@ -21,6 +21,7 @@ import { TermSheet } from "../../../internal/web/termsheet.js";
  * @property {[string, string][]} [set] the terms that the user has changed, with their values
  * @property {string[]} [dropped]
  * @property {string[]} [citing]
+ * @property {string[]} [replaces] the agreements that a proposal replaces
  */
 
 /** @type {Record<string, {label: string, does: string}>} */
@@ -36,11 +37,12 @@ const WORDS = {
  * @param {string} capital
  * @returns {Command}
  */
-export function commandOf({ verb, plan, version, set = [], dropped = [], citing = [] }, capital) {
+export function commandOf({ verb, plan, version, set = [], dropped = [], citing = [], replaces = [] }, capital) {
   const flags = [
     ...set.map(([term, value]) => ["set", `${term}=${value}`]),
     ...dropped.map((term) => ["drop", term]),
     ...citing.map((term) => ["citing", term]),
+    ...replaces.map((id) => ["replaces", id]),
   ];
   if (version) flags.push(["version", String(version)]);
   return { verb, subject: plan, flags: [...flags, ["as", capital]] };
@@ -55,7 +57,7 @@ export class MoveForm {
    */
   constructor(draft, run, choices, onchange) {
     /** @type {Draft} */
-    this.draft = { set: [], dropped: [], citing: [], ...draft };
+    this.draft = { set: [], dropped: [], citing: [], replaces: [], ...draft };
     this.run = run;
     this.choices = choices;
     this.onchange = onchange;
@@ -93,7 +95,15 @@ export class MoveForm {
   /** @param {string} plan */
   setPlan(plan) {
     this.sheet.shown.clear();
-    this.change({ plan });
+    this.change(this.givenReplaces(plan).length > 0 ? { plan, replaces: [] } : { plan });
+  }
+
+  /**
+   * givenReplaces returns the agreements that a plan of the scenario replaces.
+   * @param {string} plan
+   */
+  givenReplaces(plan) {
+    return this.choices.plans.find(({ id }) => id === plan)?.replaces ?? [];
   }
 
   /** @param {Setting} setting */
@@ -111,7 +121,7 @@ export class MoveForm {
   rows(name) {
     const { verb, plan, version } = this.draft;
     const heading = h("h2", {}, `${name} ${WORDS[verb].does} `, version ? `${plan} v${version}` : "a plan");
-    if (verb === "propose") return [heading, this.planRows(), this.termRows()];
+    if (verb === "propose") return [heading, this.planRows(), this.termRows(), this.replacesRow()];
     return [heading, verb === "amend" ? this.termRows() : this.citingRow()];
   }
 
@@ -139,6 +149,17 @@ export class MoveForm {
     });
     const kept = given.filter(([id]) => !dropped.includes(id)).map(([id, , value]) => [id, value]);
     return this.sheet.rows({ terms }, { verb, dropped, set: Object.fromEntries([...kept, ...set]) });
+  }
+
+  replacesRow() {
+    const { plan, replaces } = this.draft;
+    const given = this.givenReplaces(plan);
+    if (given.length > 0) return row(`Replaces: ${given.join(", ")}`);
+    const inForce = this.run.course.spans.filter((span) => span.kind === "in-force" && span.open);
+    const ids = new Set([...inForce.map((span) => span.plan), ...replaces]);
+    const offers = [...ids].map((id) => ({ id, name: id }));
+    const choose = (/** @type {string[]} */ chosen) => this.change({ replaces: chosen });
+    return offers.length > 0 && row("Replaces:", toggles(offers, replaces, choose, "replaces"));
   }
 
   citingRow() {

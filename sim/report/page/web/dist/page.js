@@ -7548,11 +7548,12 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     object: { label: "Object", does: "objects to" },
     veto: { label: "Veto", does: "vetoes" }
   };
-  function commandOf({ verb, plan, version, set = [], dropped = [], citing = [] }, capital) {
+  function commandOf({ verb, plan, version, set = [], dropped = [], citing = [], replaces = [] }, capital) {
     const flags = [
       ...set.map(([term, value]) => ["set", `${term}=${value}`]),
       ...dropped.map((term) => ["drop", term]),
-      ...citing.map((term) => ["citing", term])
+      ...citing.map((term) => ["citing", term]),
+      ...replaces.map((id) => ["replaces", id])
     ];
     if (version) flags.push(["version", String(version)]);
     return { verb, subject: plan, flags: [...flags, ["as", capital]] };
@@ -7565,7 +7566,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {() => void} onchange
      */
     constructor(draft, run, choices, onchange) {
-      this.draft = { set: [], dropped: [], citing: [], ...draft };
+      this.draft = { set: [], dropped: [], citing: [], replaces: [], ...draft };
       this.run = run;
       this.choices = choices;
       this.onchange = onchange;
@@ -7598,7 +7599,14 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     /** @param {string} plan */
     setPlan(plan) {
       this.sheet.shown.clear();
-      this.change({ plan });
+      this.change(this.givenReplaces(plan).length > 0 ? { plan, replaces: [] } : { plan });
+    }
+    /**
+     * givenReplaces returns the agreements that a plan of the scenario replaces.
+     * @param {string} plan
+     */
+    givenReplaces(plan) {
+      return this.choices.plans.find(({ id }) => id === plan)?.replaces ?? [];
     }
     /** @param {Setting} setting */
     setTerm({ term, value, drop }) {
@@ -7614,7 +7622,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     rows(name) {
       const { verb, plan, version } = this.draft;
       const heading = h("h2", {}, `${name} ${WORDS2[verb].does} `, version ? `${plan} v${version}` : "a plan");
-      if (verb === "propose") return [heading, this.planRows(), this.termRows()];
+      if (verb === "propose") return [heading, this.planRows(), this.termRows(), this.replacesRow()];
       return [heading, verb === "amend" ? this.termRows() : this.citingRow()];
     }
     planRows() {
@@ -7640,6 +7648,16 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       });
       const kept = given.filter(([id]) => !dropped.includes(id)).map(([id, , value]) => [id, value]);
       return this.sheet.rows({ terms }, { verb, dropped, set: Object.fromEntries([...kept, ...set]) });
+    }
+    replacesRow() {
+      const { plan, replaces } = this.draft;
+      const given = this.givenReplaces(plan);
+      if (given.length > 0) return row(`Replaces: ${given.join(", ")}`);
+      const inForce = this.run.course.spans.filter((span) => span.kind === "in-force" && span.open);
+      const ids = /* @__PURE__ */ new Set([...inForce.map((span) => span.plan), ...replaces]);
+      const offers = [...ids].map((id) => ({ id, name: id }));
+      const choose = (chosen) => this.change({ replaces: chosen });
+      return offers.length > 0 && row("Replaces:", toggles(offers, replaces, choose, "replaces"));
     }
     citingRow() {
       const terms = this.given().map(([id, name]) => ({ id, name }));
