@@ -95,7 +95,7 @@ func TestOnlyDifferentValuesContradict(t *testing.T) {
 func TestOwnLengthsDoNotContradict(t *testing.T) {
 	src := fmt.Sprintf(twoPlans, "terms: {length: 60d}, lasts: length", "terms: {length: 90d}, lasts: length")
 	for _, horizon := range []string{"horizon: 10d\n", "horizon: 100d\n"} {
-		if got := jsonText(t, play(t, parse(t, horizon+src))); !strings.Contains(got, `"contradictions":[]}`) {
+		if got := jsonText(t, play(t, parse(t, horizon+src))); strings.Contains(got, `contradictions":[{`) {
 			t.Errorf("want no contradiction in\n%s", got)
 		}
 	}
@@ -103,7 +103,7 @@ func TestOwnLengthsDoNotContradict(t *testing.T) {
 
 func TestAPastContradictionIsReported(t *testing.T) {
 	const note = "first and second gave buffer different values while both bound North and South. That ended on day 22"
-	const key = `"contradictions":[],"past_contradictions":[{"plans":["first","second"],"terms":["buffer"]`
+	const key = `"contradictions":[],"past_contradictions":[{"capitals":["north","south"],"plans":["first","second"]`
 	for clause, want := range map[string]bool{"": true, ", starts: 18d": false, ", replaces: first": false} {
 		src := fmt.Sprintf(twoPlans, "terms: {buffer: 10 km}, lasts: 20d", "terms: {buffer: 30 km}"+clause)
 		run := play(t, parse(t, src))

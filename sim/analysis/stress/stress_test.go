@@ -263,7 +263,8 @@ script:
 		"steps: {go: {by: north, within: 8d}}, collapses_after: 1": stress.Loses,
 	} {
 		r, printed := stressed(t, fmt.Sprintf(file, keys), quickly)
-		wantText(t, printed, "replaced by peace")
+		says := map[stress.Effect]string{stress.Alters: "truce is not replaced by peace", stress.Loses: "truce collapses"}
+		wantText(t, printed, says[want], "South's consent (peace)")
 		found := false
 		for _, f := range r.Findings {
 			c := f.Changes[0]

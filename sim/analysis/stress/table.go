@@ -156,7 +156,7 @@ func (c Change) state() string {
 	case c.changesSuccessor() && c.Agreement == terms.Collapsed:
 		return string(c.Agreement)
 	case c.changesSuccessor():
-		return "not replaced"
+		return "not replaced by " + c.Was.ReplacedBy
 	case how == account.ChangedStart && c.shorter:
 		return "never in force"
 	case how == account.ChangedStart:

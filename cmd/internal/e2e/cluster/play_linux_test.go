@@ -95,6 +95,20 @@ func TestAPlayTakesNewOffers(t *testing.T) {
 	typistIn(t, dir)(0, "run dam-played-1.yaml", "flow: 5,000 l", "Art. 5: Phase 1: [a, b] #4", "deal v2 is ADOPTED")
 }
 
+func TestAPlayReplacesAnAgreement(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	dir := t.TempDir()
+	file := "format: 2\ncapitals: [north, south]\nprocedure: {rule: unanimous, window: 5d}\n"
+	if err := os.WriteFile(filepath.Join(dir, "dam.yaml"), []byte(file), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	out := playPiped(t, dir, 0, "dam.yaml", "propose truce --set flow=low --as north,south",
+		"propose peace --replaces truce --set flow=high --as north,south", "terms")
+	harness.WantText(t, out, "REPLACED by peace", "Terms in force", sameReplay)
+	typistIn(t, dir)(0, "run dam-played-1.yaml", "REPLACED by peace")
+}
+
 // playOnTerminal returns a play at its first prompt, and its cluster.
 func playOnTerminal(t *testing.T) (*pseudoTerminal, harness.LocalCluster) {
 	cmd := namedParley(t, t.TempDir(), "play", "lost-veto")
