@@ -14,7 +14,7 @@ import (
 
 // FuzzParse checks that Parse returns either a consistent scenario or an error with positions.
 func FuzzParse(f *testing.F) {
-	for _, pattern := range []string{"*.yaml", "ceasefires/*.yaml", "class/*.yaml", "testdata/*.yaml", "testdata/*/*.yaml"} {
+	for _, pattern := range []string{"*.yaml", "*/*.yaml", "testdata/*/*.yaml"} {
 		files, err := filepath.Glob(pattern)
 		if err != nil {
 			f.Fatal(err)

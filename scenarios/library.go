@@ -13,7 +13,7 @@ import (
 	"strings"
 )
 
-//go:embed *.yaml ceasefires/*.yaml class/* examples/march-truce.yaml
+//go:embed *.yaml ceasefires/*.yaml raft/*.yaml class/* examples/march-truce.yaml
 var library embed.FS
 
 //go:embed schema.json
@@ -23,11 +23,13 @@ var schema []byte
 func Schema() []byte { return slices.Clone(schema) }
 
 // Library lists the ids of the scenarios in the library, sorted, without [Ceasefires],
-// [ForClass] and the first example, march-truce.
+// [ForClass], those about Raft and the first example, march-truce.
 func Library() []string { return idsIn(".") }
 
 // All lists the ids of all scenarios in the library.
-func All() []string { return slices.Concat(idsIn(examples), Library(), Ceasefires(), ForClass()) }
+func All() []string {
+	return slices.Concat(idsIn(examples), Library(), Ceasefires(), ForClass(), idsIn(aboutRaft))
+}
 
 // Ceasefires lists the ids of the scenarios about ceasefires of the past, sorted.
 func Ceasefires() []string { return idsIn(ceasefires) }
@@ -38,7 +40,7 @@ func ForClass() []string { return idsIn(forClass) }
 
 // Shelf is a part of the library whose scenarios are equally close to real events.
 type Shelf struct {
-	Name  string   `json:"name"`  // "signed", "hypothetical" or "invented"
+	Name  string   `json:"name"`  // "signed", "hypothetical", "invented" or "raft"
 	Title string   `json:"title"` // a heading for lists
 	IDs   []string `json:"ids"`   // its scenarios; those of [ForClass] come last
 }
@@ -53,6 +55,7 @@ func Shelves() []Shelf {
 		{"signed", "Signed: real agreements, and what followed", Ceasefires()},
 		{"hypothetical", "Hypothetical: real talks, with assumed moves", append(idsIn(examples), talks...)},
 		{"invented", "Invented: made-up votes and parties", append(votes, ForClass()...)},
+		{"raft", "Raft: made-up talks that test logs and elections", idsIn(aboutRaft)},
 	}
 }
 
@@ -63,10 +66,11 @@ func Notes(id string) string {
 	return string(notes)
 }
 
-// The folders of [Ceasefires], [ForClass] and the first example.
+// The folders of [Ceasefires], [ForClass], the scenarios about Raft and the first example.
 const (
 	ceasefires = "ceasefires"
 	forClass   = "class"
+	aboutRaft  = "raft"
 	examples   = "examples"
 )
 
@@ -95,7 +99,8 @@ func Open(name string) (file string, src []byte, err error) {
 	id = strings.TrimPrefix(path.Clean(id), "scenarios/")
 	id = strings.TrimPrefix(strings.TrimPrefix(id, ceasefires+"/"), forClass+"/")
 	id = strings.TrimPrefix(id, examples+"/")
-	for _, folder := range []string{".", ceasefires, forClass, examples} {
+	id = strings.TrimPrefix(id, aboutRaft+"/")
+	for _, folder := range []string{".", ceasefires, forClass, aboutRaft, examples} {
 		if b, e := library.ReadFile(path.Join(folder, id+".yaml")); e == nil {
 			return id + ".yaml", b, nil
 		}

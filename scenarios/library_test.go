@@ -53,12 +53,13 @@ func TestShelves(t *testing.T) {
 	var shelved []string
 	namesConflict := regexp.MustCompile(`^[A-Z][A-Za-z ]+ \d{4}: `)
 	for _, shelf := range scenarios.Shelves() {
+		isInvented := shelf.Name == "invented" || shelf.Name == "raft"
 		shelved = append(shelved, shelf.IDs...)
 		for _, id := range shelf.IDs {
 			if id == firstExample {
 				continue
 			}
-			if s, _ := openScenario(t, id); namesConflict.MatchString(s.Title) == (shelf.Name == "invented") {
+			if s, _ := openScenario(t, id); namesConflict.MatchString(s.Title) == isInvented {
 				t.Errorf("%s is %s, and has the title %q", id, shelf.Name, s.Title)
 			}
 		}

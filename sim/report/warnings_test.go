@@ -100,7 +100,7 @@ func TestEachStepIsAccountedFor(t *testing.T) {
 }
 
 func TestTheLibraryHasNoWarnings(t *testing.T) {
-	for _, folder := range []string{".", "ceasefires", "class"} {
+	for _, folder := range []string{".", "ceasefires", "class", "raft"} {
 		names, _ := filepath.Glob("../../scenarios/" + folder + "/*.yaml")
 		if len(names) == 0 {
 			t.Errorf("%s has no scenarios", folder)
