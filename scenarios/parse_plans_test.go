@@ -132,3 +132,20 @@ func TestAStageCalledReplacedWins(t *testing.T) {
 		t.Errorf("got %q and %q", state.Text, stage.Text)
 	}
 }
+
+func TestATermCalledReplacesStaysValid(t *testing.T) {
+	s, err := scenarios.Parse("-", []byte(`format: 2
+capitals: [north, south]
+procedure: {rule: unanimous, window: 5d}
+plans: {truce: {terms: {zone: 5}}, peace: {terms: {zone: 9}}}
+script:
+  - {at: day 1, propose: peace, by: north}
+  - {at: day 2, amend: peace, set: {replaces: truce}, by: south}
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := fmt.Sprint(s.Warnings); !strings.Contains(got, `"replaces" is read as a new term`) {
+		t.Errorf("got the warnings %s", got)
+	}
+}

@@ -43,6 +43,9 @@ func (p *parser) checkPlanKeysInSet(id string, set value) {
 		switch {
 		case t == nil || sets(plan.Draft.Terms, t.ID) || plan.Draft.LastsTerm == t.ID:
 		case key == "replaces" && p.scenario.Plan(e.value.text) == nil: // it names no plan, so it is an ordinary term
+		case key == "replaces": // only a warning, because such a file was valid before plans had this key
+			p.doubt(set.keyOf(e), "%q is read as a new term, because amendments cannot change what a plan replaces; %s",
+				e.key, p.howToChange(plan, key, e.value))
 		case slices.Contains(keysOf["procedure"], key):
 			p.doubt(set.keyOf(e), "%q is read as a new term, because amendments cannot change the procedure; rename the term, "+
 				"or set %q in the procedure", e.key, key)
