@@ -96,7 +96,7 @@ func (sub *submitter) refuseLate(c *capital, p *pending) bool {
 // outdateTries lets another capital bring the record up to date, if one can do so without sending a late
 // try of its own. The log refuses all tries with an earlier time.
 func (sub *submitter) outdateTries(late *capital) {
-	for _, c := range sub.capitals {
+	for _, c := range sub.clockKeepers() {
 		hasNoTry := len(c.queue) == 0 || c.queue[0].number == 0 && c.queue[0].result == nil
 		if hasNoTry && sub.machines.canRecord(c) && sub.tickClockAt(c, sub.beforeDeadlines(late)) {
 			return
