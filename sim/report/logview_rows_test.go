@@ -1,11 +1,13 @@
 package report_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 )
 
@@ -28,6 +30,67 @@ func TestTheLogDeniesOnlyWhatCannotBeCommitted(t *testing.T) {
 		got := report.Clean(l.Table(report.Options{Width: 80}, 0))
 		if strings.Contains(got, "not in the record") != isDenied || !strings.Contains(got, "before index 10 are not shown") {
 			t.Errorf("%s: %s", others, got)
+		}
+	}
+}
+
+func TestTheReportAndTheLogTellWhatRaftDid(t *testing.T) {
+	const head = `format: 2
+capitals: [ann, bob, cy]
+procedure: {rule: unanimous, window: 20d}
+plans: {p: {terms: {x: 1}}}
+script:
+  - {at: day 1, propose: p, by: ann}`
+	const overwritten = `
+  - {at: day 2, cut: {from: ann, to: [bob, cy]}, only: entries, for: 3d}
+  - {at: day 2, amend: p, set: {x: 2}, by: ann, retry: false}
+  - {at: day 3, partition: [[ann], [bob, cy]], for: 2d}`
+	for name, c := range map[string]struct{ script, report, log string }{
+		"a deadline revives no move": {overwritten,
+			`entries \(until day 5\).* lost Ann .* v1 LAPSED on day 21`, `cut links.* partition.* heals.* LAPSED`},
+		"the capital's next move does": {overwritten + `
+  - {at: day 6, say: Hello, by: ann}`,
+			`v2 LAPSED on day 22`, `cut links.* partition.* heals.* amends to v2.*Hello`},
+		"repeats share a row": {`
+  - {at: day 2, cut: everything, only: entries}
+  - {at: day 3, consent: p, by: bob}`,
+			`UNDECIDED`, `cut links.* waits Bob .* 5-\d+ Bob consent \(p\), stored \d+ times`},
+		"a candidate has a later term": {`
+  - {at: day 2, isolate: cy}
+  - {at: day 2, timeout: cy, settle: 5s}`,
+			`LAPSED`, `Ann \(leader\), Bob:.* Cy \(candidate, cut-off, Raft term 3\)`},
+		"a wiped node has no vote": {`
+  - {at: day 4, crash: ann}
+  - {at: day 4, wipe: bob}
+  - {at: day 5, restart: bob}`,
+			`Cy: the crash of Ann's node and the lost disk of Bob's node may`, `Ann \(down\)`},
+	} {
+		s := parse(t, head+c.script)
+		var events []sim.Event
+		r, err := sim.Play(t.Context(), s, sim.Options{Watch: func(e sim.Event) { events = append(events, e) }})
+		if err != nil {
+			t.Fatal(err)
+		}
+		told := text(t, &report.Run{Scenario: s, Report: r}, wideRows)
+		logged := report.LogViewAt(r, events, r.EndedAt).Table(wideRows, 0)
+		for want, got := range map[string]string{c.report: told, c.log: logged} {
+			got = strings.Join(strings.Fields(strings.ReplaceAll(got, "─", "")), " ")
+			if !regexp.MustCompile(want).MatchString(got) {
+				t.Errorf("%s: want %s in\n%s", name, want, got)
+			}
+		}
+	}
+}
+
+func TestOnlyASimulatedRunPointsToTheLogCommand(t *testing.T) {
+	run := playOnMachines(t, `format: 2
+capitals: [ann, bob, cy]
+script: [{at: day 1, say: Hello, by: ann}]
+expect: [{node: bob, role: candidate}]`)
+	for on, want := range map[string]bool{string(sim.Virtual): true, "cluster": false} {
+		run.Report.On = on
+		if got := text(t, run, wideRows); strings.Contains(got, "parley log") != want {
+			t.Errorf("on %s:\n%s", on, got)
 		}
 	}
 }

@@ -140,7 +140,9 @@ func (t *logTable) legend() string {
 	}
 	return "The number under each node is the entry's Raft term." +
 		explain("*", "means stored, but not known to be committed.") +
-		explain(cellLacks, "means the node does not have the entry.") + explain("!", "marks an index where the logs conflict.")
+		explain(cellLacks, "means the node does not have the entry.") +
+		explain(cellUnknown, "means it is unknown whether the node has the entry.") +
+		explain("!", "marks an index where the logs conflict.")
 }
 
 // unread names what some nodes have not sent.
@@ -192,9 +194,12 @@ func (t *logTable) writePlans(hold string, held copies.Copy) {
 }
 
 func (n *LogNode) states() string {
-	isPlain := n.State == "follower" || n.CutOff && n.State == "candidate"
+	isTermShown := len(n.Entries) > 0 && n.Entries[len(n.Entries)-1].RaftTerm == n.RaftTerm
 	isNonVoter := !n.Votes && n.Read && n.State != "expelled"
-	all := without([]string{only(!isPlain, n.State), only(n.CutOff, "cut-off"), only(isNonVoter, "non-voter")}, []string{""})
+	all := without([]string{
+		only(n.State != "follower", n.State), only(n.CutOff, "cut-off"), only(isNonVoter, "non-voter"),
+		only(n.RaftTerm > 0 && !isTermShown, fmt.Sprint("Raft term ", n.RaftTerm)),
+	}, []string{""})
 	return only(len(all) > 0, text.Unbroken(" ("+strings.Join(all, ", ")+")"))
 }
 

@@ -65,6 +65,9 @@ func TestEachEntryAtAnIndexHasARow(t *testing.T) {
 	if got := report.Clean(strings.ReplaceAll(l.Table(report.Options{Width: 80}, 0), "─", "")); !strings.Contains(got, want) {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
+	if got := l.Table(wideRows, 0); !strings.Contains(got, "means it is unknown") {
+		t.Errorf("the legend lacks the question mark:\n%s", got)
+	}
 	if got := l.Table(report.Options{Width: 80}, 4); strings.Contains(got, "consent") || !strings.Contains(got, "no-op") {
 		t.Errorf("a small screen must keep the last row, but has\n%s", got)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/core/deadline"
+	"github.com/parley-sim/parley/sim/internal/core/outages"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -48,6 +49,9 @@ func (t *runTeller) item(it *sim.Item) (all []rows.Row) {
 		all = []rows.Row{t.waitingRow(it)}
 	default:
 		all = []rows.Row{{Kind: rows.Nodes, At: t.at(it.At), What: t.ofNodes(it), Look: lookOfNodes(it)}}
+		if t.endsWithoutRepair(it) {
+			all[0].What += " (until " + t.since(it.Until) + ")"
+		}
 		all[0].Hint = t.hints.take(it.Pos, "")
 		if it.Kind == sim.ItemElection {
 			all[0].Elected = t.elected(it)
@@ -65,6 +69,21 @@ func (t *runTeller) item(it *sim.Item) (all []rows.Row) {
 		}
 	}
 	return all
+}
+
+// endsWithoutRepair reports whether a fault runs out while another still covers it, so that no row shows its end.
+func (t *runTeller) endsWithoutRepair(fault *sim.Item) bool {
+	timeline := t.run.Report.Timeline
+	isItsEnd := func(it sim.Item) bool { return it.Ends != nil && it.Pos == fault.Pos }
+	if fault.Kind != sim.ItemFault || fault.Until == 0 || slices.ContainsFunc(timeline, isItsEnd) {
+		return false
+	}
+	var ledger outages.Ledger
+	for i := range timeline {
+		account.Follow(&ledger, &t.run.Scenario.Charter, &timeline[i])
+	}
+	runsOut := func(o *outages.Outage) bool { return o.Fault == fault.Fault && o.Until() == fault.Until }
+	return slices.ContainsFunc(ledger, runsOut)
 }
 
 // entryOf takes the record up to the entry of an item, and returns that. A move that has none gets a stand-in.

@@ -19,6 +19,7 @@ const (
 	blocking  severity = iota // no message passes: this is the runner's rule
 	stalling                  // also those that pass no entries, or are too slow for Raft
 	impairing                 // all
+	voteless                  // as blocking, and a node that has lost its disk does not count even after its restart
 )
 
 func (s severity) cuts(links outages.Links, l scenarios.Link) bool {
@@ -51,11 +52,40 @@ func (r *Run) fewestThatStop(capital string, at terms.Instant) []*Failure {
 		}
 		return needed
 	}
+	if withWipes := r.fewestWithLostVotes(at); withWipes != nil {
+		return withWipes
+	}
 	if len(needed) == 1 {
 		return needed
 	}
 	// It has a path, so only its own links are known to matter.
 	return slices.DeleteFunc(needed, func(f *Failure) bool { return !f.touches(capital) })
+}
+
+// fewestWithLostVotes returns failures that stop all nodes because a wiped one never got its vote back, or nil.
+func (r *Run) fewestWithLostVotes(at terms.Instant) []*Failure {
+	if r.report.Voteless == nil {
+		return nil
+	}
+	lastWipes := map[string]*Failure{}
+	for _, f := range r.Failures() {
+		if f.Fault.Kind == scenarios.FaultWipe {
+			lastWipes[f.Fault.Capitals[0]] = f
+		}
+	}
+	needed := slices.DeleteFunc(slices.Clone(r.Failures()), func(f *Failure) bool {
+		tookVote := func(capital string) bool { return lastWipes[capital] == f && f.From <= at }
+		return !f.lastsAt(at) && !slices.ContainsFunc(r.report.Voteless, tookVote)
+	})
+	if r.whoCanRecord(needed, at, voteless) != nil {
+		return nil
+	}
+	for i := len(needed) - 1; i >= 0; i-- {
+		if fewer := slices.Delete(slices.Clone(needed), i, i+1); r.whoCanRecord(fewer, at, voteless) == nil {
+			needed = fewer
+		}
+	}
+	return needed
 }
 
 // stops reports whether some failures take down the node of a capital, or leave it without a quorum.
@@ -94,7 +124,8 @@ func (r *Run) whoCanRecord(failures []*Failure, at terms.Instant, level severity
 	capitals := r.scenario.Charter.Capitals
 	nodes, places := make([]quorum.Node, len(capitals)), map[string]int{}
 	for i, c := range capitals {
-		nodes[i] = quorum.Node{Votes: c.VotesInRaft(), Down: ledger.IsDown(c.ID, at)}
+		lacksVote := level == voteless && slices.ContainsFunc(failures, func(f *Failure) bool { return f.stopsNode(c.ID) })
+		nodes[i] = quorum.Node{Votes: c.VotesInRaft(), Down: lacksVote || ledger.IsDown(c.ID, at)}
 		places[c.ID] = i
 	}
 	var blocked []quorum.Link
