@@ -41,9 +41,9 @@ script:
 		text += fmt.Sprintf("  - {at: %dd1h, %s: %s, for: %s}\n", day, fault, ids[(day+int(seed))%len(ids)], oneOf("5h", "22h", "46h"))
 		text += fmt.Sprintf("  - {at: %dd3h, %s, by: %s}\n", day, move, oneOf(ids...))
 	}
-	text += "expect:\n" // these stop the run at half hours, when nothing else happens
+	// These steps are never played. They stop the run at half hours, when nothing else happens.
 	for half := range 12 {
-		text += fmt.Sprintf("  - {at: %dh30min, plan: truce, outcome: open}\n", 12*half)
+		text += fmt.Sprintf("  - {at: %dh30min, when: {recorded: veto}, say: hello, by: ash}\n", 12*half)
 	}
 	return text
 }
