@@ -195,7 +195,8 @@ export class Run {
   /** stepOfMove returns the step of a move of the record. Both are counted from 0. It returns -1 if
       there is no such step. */
   stepOfMove(move) {
-    const index = this.record[move]?.index;
+    const { index, told } = this.record[move] ?? {};
+    if (told) return this.steps.findIndex((s) => s.id === told);
     // Moves that were submitted together have the same index. Their steps are in the same order.
     // An earlier step with this index can say that a move waits, so the search begins at the end.
     let later = this.record.filter((e, i) => i > move && e.index === index).length;

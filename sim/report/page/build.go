@@ -195,16 +195,16 @@ func stepOf(item *sim.Item, step *report.Caption, capitals []filmCapital) filmSt
 // entryOf returns the move e, as the page's JavaScript needs it. Call entryOf directly after
 // p.take(e). The parameter "applied" is the Raft time for filmEntry.T.
 func entryOf(p *politics, e *terms.Entry, applied time.Duration, capitals []filmCapital) filmEntry {
-	words := ""
+	words, who := "", placeIn(capitals, e.Move.Capital)
 	if e.Move.Verb.HasNoCapital() || e.Move.Verb == terms.VerbClock { // the others have rows: see retell
-		words = report.Clean(p.words.Move(e, false))
+		words, who = report.Clean(p.words.Move(e, false)), -1
 	}
-	return filmEntry{T: millis(applied), At: int64(e.Move.Time), Index: e.Index, Term: e.RaftTerm, Who: placeIn(capitals, e.Move.Capital),
+	return filmEntry{T: millis(applied), At: int64(e.Move.Time), Index: e.Index, Term: e.RaftTerm, Who: who,
 		Text: words, Refused: e.Result.Refused,
 		Terms: p.words.Tabled(e, p.history.After(len(p.history)-1).Plan(e.Move.Plan).Terms)}
 }
 
-// retell gives the parties' moves in a record the words of their steps.
+// retell gives the parties' moves and the deadlines in a record the words of their steps.
 func retell(told []filmEntry, record []terms.Entry, steps []filmStep, w report.Words) {
 	words := map[moveID]string{}
 	for i := range steps {
@@ -212,7 +212,14 @@ func retell(told []filmEntry, record []terms.Entry, steps []filmStep, w report.W
 			words[moveID{s.item.Move.Capital, s.item.Move.Number}] = cmp.Or(s.Plain, s.Text)
 		}
 	}
+	deadlines := deadlineStepsOf(steps)
 	for i := range told {
+		var decided []string
+		for _, n := range deadlines.of(&record[i]) {
+			decided = append(decided, cmp.Or(steps[n].Plain, steps[n].Text))
+			told[i].Told = steps[n].ID
+		}
+		told[i].Text = cmp.Or(strings.Join(decided, " "), told[i].Text)
 		m := &record[i].Move
 		told[i].Text = cmp.Or(told[i].Text, words[moveID{m.Capital, m.Number}], w.Whose(m.Capital)+" "+nounOf(m.Verb))
 	}

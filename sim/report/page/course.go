@@ -43,8 +43,13 @@ type span struct {
 	AtDeadline bool     `json:"atDeadline,omitempty"` // it is the outcome of a vote whose time was over
 	Stage      string   `json:"stage,omitempty"`      // of an open vote
 	Version    int      `json:"version,omitempty"`    // of the plan
-	Index      uint64   `json:"index,omitempty"`      // of the entry that began a plan's state; it orders moves of the same time
+
+	// These order its ends among the events of the same time: see [orderOfStep]. They are 0 if the run does not say.
+	FromOrder int `json:"fromOrder,omitempty"`
+	ToOrder   int `json:"toOrder,omitempty"`
 }
+
+func (s *span) endAt(at int64, order int) { s.To, s.ToOrder, s.Open = at, order, false }
 
 const (
 	spanLeader  = "leader"
@@ -59,6 +64,8 @@ type mark struct {
 	At   int64  `json:"at"`
 	Lane int    `json:"lane"` // -1 for the bar of the plan
 	Plan string `json:"plan,omitempty"`
+
+	Order int `json:"order"` // among the events of the same time: see [orderOfStep]
 
 	To   int64 `json:"to,omitempty"`   // until when the move waited
 	Open bool  `json:"open,omitempty"` // it still waits at To, which is the end of the run
@@ -116,7 +123,8 @@ type plotter struct {
 	times  []int64 // on a live page: of each move of the record
 	script map[scenarios.Position]*scriptStep
 
-	violations map[string]int // so far, by plan
+	violations  map[string]int // so far, by plan
+	entryOrders []int          // see ordersOfEntries
 }
 
 // newPlotter begins the course of a film. A running conference has no script.
@@ -162,6 +170,7 @@ func (p *plotter) addPlans(record []terms.Entry, state *terms.State, w report.Wo
 			made[moveID{m.Capital, m.Number}] = p.script[m.Pos]
 		}
 	}
+	p.entryOrders = ordersOfEntries(record, p.run.Steps)
 	bars := map[string]*bar{}
 	var order []*bar
 	for i := range record {
@@ -179,8 +188,8 @@ func (p *plotter) addPlans(record []terms.Entry, state *terms.State, w report.Wo
 			if e.Time == move.Time { // an earlier event is that of a deadline
 				step = made[moveID{move.Capital, move.Number}]
 			}
-			bars[e.Plan].take(&e, step, record[i].Index, w)
-			p.noteEvent(&e, state, w)
+			bars[e.Plan].take(&e, step, p.entryOrders[i], w)
+			p.noteEvent(&e, p.entryOrders[i], state, w)
 		}
 	}
 	for _, b := range order {
@@ -189,7 +198,7 @@ func (p *plotter) addPlans(record []terms.Entry, state *terms.State, w report.Wo
 }
 
 // noteEvent adds the deadline, the violation or the extension that an event tells of.
-func (p *plotter) noteEvent(e *terms.Event, state *terms.State, w report.Words) {
+func (p *plotter) noteEvent(e *terms.Event, order int, state *terms.State, w report.Words) {
 	switch e.Kind {
 	case terms.EventStageOpened:
 		for i := range p.Deadlines {
@@ -201,7 +210,7 @@ func (p *plotter) noteEvent(e *terms.Event, state *terms.State, w report.Words) 
 			p.Deadlines = append(p.Deadlines, deadline{Plan: e.Plan, At: int64(e.Until), Stage: e.Stage, Opened: int64(e.Time)})
 		}
 	case terms.EventViolation, terms.EventExtended:
-		next := mark{Kind: markViolation, At: int64(e.Time), Lane: -1, Plan: e.Plan}
+		next := mark{Kind: markViolation, At: int64(e.Time), Order: order, Lane: -1, Plan: e.Plan}
 		if e.Kind == terms.EventExtended {
 			next.Kind = markExtension
 		}
@@ -224,10 +233,10 @@ type bar struct {
 	isAmended bool // no stage has opened since the last amendment
 }
 
-// take takes an event of the plan, with the step that caused it and the index of its entry.
-func (b *bar) take(e *terms.Event, step *scriptStep, index uint64, w report.Words) {
+// take takes an event of the plan, with the step that caused it and the order of its entry.
+func (b *bar) take(e *terms.Event, step *scriptStep, order int, w report.Words) {
 	next := span{From: int64(e.Time), To: max(b.end, int64(e.Time)), Open: true, Plan: b.plan, Step: step, Version: e.Version}
-	next.Index = index
+	next.FromOrder = order
 	var last *span
 	if len(b.spans) > 0 {
 		last = &b.spans[len(b.spans)-1]
@@ -267,7 +276,7 @@ func (b *bar) take(e *terms.Event, step *scriptStep, index uint64, w report.Word
 		return
 	}
 	if last != nil {
-		last.To, last.Open = next.From, false
+		last.endAt(next.From, order)
 	}
 	b.spans = append(b.spans, next)
 }
@@ -289,7 +298,7 @@ func (p *plotter) addMarks(w report.Words) {
 		item, m := step.item, step.item.Move
 		key := attempt{m.Capital, m.Plan, m.Verb, m.First, m.Index, m.Pos}
 		next := mark{Kind: markMove, Verb: step.Verb, At: step.At, Lane: step.Who[0], Plan: m.Plan, Conditional: step.Conditional,
-			Policy: m.Policy, Unseen: m.Unseen, Step: p.script[m.Pos], Told: step.ID, Words: step.labels}
+			Policy: m.Policy, Unseen: m.Unseen, Step: p.script[m.Pos], Told: step.ID, Words: step.labels, Order: orderOfStep(i)}
 		if m.Verb == terms.VerbSay && m.Policy {
 			if grounds := w.Grounds(&m.Move); grounds != nil {
 				next.Plan, next.HoldsBack = grounds.Plan, true

@@ -55,18 +55,24 @@ func (p *plotter) addStakes(all stakes) {
 		}
 		for _, row := range append(rows, plan.needs...) {
 			shown := *row
-			shown.Pieces, shown.Flags = row.Pieces.until(p.run.EndsAt), row.Flags.until(p.run.EndsAt)
+			shown.Pieces, shown.Flags = p.placed(row.Pieces), p.placed(row.Flags)
 			s.Rows = append(s.Rows, shown)
 		}
 		p.Stakes = append(p.Stakes, s)
 	}
 }
 
-// until returns a copy in which what still lasts reaches the end of the run.
-func (all pieces) until(end int64) pieces {
+// placed returns a copy with the order of each end, in which what still lasts reaches the end of the run.
+func (p *plotter) placed(all pieces) pieces {
 	all = slices.Clone(all)
-	if n := len(all) - 1; n >= 0 && all[n].Open {
-		all[n].To = max(end, all[n].From)
+	for i := range all {
+		one := &all[i]
+		one.FromOrder = p.entryOrders[one.begunBy-1]
+		if one.Open {
+			one.To = max(p.run.EndsAt, one.From)
+		} else {
+			one.ToOrder = p.entryOrders[one.endedBy-1]
+		}
 	}
 	return all
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 )
 
@@ -33,14 +34,16 @@ func (p *plotter) addLeaders() {
 	leads := map[int]int{} // by capital: the index of its span
 	for _, r := range p.run.Roles {
 		c, at := int(r[1]), p.timeAt(r[0])
+		order := p.orderAt(r[0])
 		if i, led := leads[c]; led {
-			p.Spans[i].To, p.Spans[i].Open = at, false
+			p.Spans[i].endAt(at, order)
 			delete(leads, c)
 		}
 		if r[2] == roleCode("Leader") {
 			leads[c] = len(p.Spans)
 			words := []string{fmt.Sprintf("Raft leader, term %d", int(r[3])), "Raft leader"}
-			p.Spans = append(p.Spans, span{Kind: spanLeader, From: at, To: max(at, p.run.EndsAt), Open: true, Lanes: []int{c}, Words: words})
+			p.Spans = append(p.Spans, span{Kind: spanLeader, From: at, To: max(at, p.run.EndsAt), Open: true,
+				FromOrder: order, Lanes: []int{c}, Words: words})
 		}
 	}
 }
@@ -52,18 +55,19 @@ type states struct {
 }
 
 // set says what is true from a time on. Spans with the same lanes and words continue each other.
-func (s states) set(at int64, now []span) {
+func (s states) set(at int64, order int, now []span) {
 	ended := maps.Clone(s.lasting)
 	for _, next := range now {
 		key := fmt.Sprint(next.Lanes, next.Words)
 		if _, lasts := s.lasting[key]; !lasts {
 			next.From, next.To, next.Open = at, max(at, s.run.EndsAt), true
+			next.FromOrder = order
 			s.lasting[key], s.Spans = len(s.Spans), append(s.Spans, next)
 		}
 		delete(ended, key)
 	}
 	for key, i := range ended {
-		s.Spans[i].To, s.Spans[i].Open = at, false
+		s.Spans[i].endAt(at, order)
 		delete(s.lasting, key)
 	}
 }
@@ -74,7 +78,11 @@ func (p *plotter) addStalls() {
 	faults := slices.DeleteFunc(slices.Clone(p.Spans), func(s span) bool { return !slices.Contains(telling, scenarios.FaultKind(s.Kind)) })
 	recording := map[int64][]int{} // after all that happens at a time
 	var times []int64
-	for _, r := range p.run.Reach {
+	orders := map[int64]int{} // of the last change at a time
+	for i, r := range p.run.Reach {
+		if i == 0 || !slices.Equal(r.Record, p.run.Reach[i-1].Record) {
+			orders[p.timeAt(r.T)] = p.orderAt(r.T)
+		}
 		recording[p.timeAt(r.T)], times = r.Record, append(times, p.timeAt(r.T))
 	}
 	for _, s := range faults {
@@ -99,7 +107,31 @@ func (p *plotter) addStalls() {
 				now = append(now, span{Kind: spanStalled, Lanes: []int{c}, Words: []string{"no leader"}})
 			}
 		}
-		all.set(at, now)
+		all.set(at, orders[at], now)
+	}
+}
+
+// trimStalls removes the time before a capital's admission from its stalls: it had no node yet.
+func (p *plotter) trimStalls(record []terms.Entry) {
+	for i := range record {
+		for _, e := range record[i].Result.Events {
+			if e.Kind == terms.EventAdmitted {
+				p.trimStallsOf(placesIn(p.run.Capitals, e.Capitals), int64(e.Time), p.entryOrders[i])
+			}
+		}
+	}
+}
+
+func (p *plotter) trimStallsOf(lanes []int, at int64, order int) {
+	isEarly := func(s span) bool {
+		beginsBefore := s.From < at || s.From == at && s.FromOrder < order
+		return s.Kind == spanStalled && slices.Equal(s.Lanes, lanes) && beginsBefore
+	}
+	p.Spans = slices.DeleteFunc(p.Spans, func(s span) bool { return isEarly(s) && !s.Open && s.To <= at })
+	for i, s := range p.Spans {
+		if isEarly(s) {
+			p.Spans[i].From, p.Spans[i].FromOrder = at, order
+		}
 	}
 }
 
@@ -132,7 +164,8 @@ func (l *Live) course() *course {
 	p.addLeaders()
 	facts := len(p.Spans)
 	p.addObserved()
-	p.Spans = append(p.Spans[:facts], l.withNoted(p.Spans[facts:], run.EndsAt)...)
+	p.Spans = append(p.Spans[:facts], l.withNoted(p.Spans[facts:], run)...)
+	p.trimStalls(l.entries)
 	return &p.course
 }
 
@@ -160,7 +193,7 @@ func (p *plotter) addObserved() {
 			}
 		}
 		if at := p.timeAt(t); i+1 == len(times) || p.timeAt(times[i+1]) > at {
-			all.set(at, p.observed(t, role, sortedLinks(cut)))
+			all.set(at, p.orderAt(t), p.observed(t, role, sortedLinks(cut)))
 		}
 	}
 }

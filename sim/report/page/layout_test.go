@@ -1,8 +1,10 @@
 package page
 
 import (
+	"encoding/json"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -35,7 +37,11 @@ func crowdedTalks(seed uint64, capitals int) string {
 			step(hour, "propose", "counter", one(ids...))
 			plans = append(plans, "counter")
 		}
+		struck := one(ids...)
 		for _, id := range ids {
+			if id == struck && seed%2 == 0 { // between the moves of one time
+				fmt.Fprintf(&b, "  - {at: %dh, isolate: %s, for: 1h}\n", hour, one(ids...))
+			}
 			for range r.IntN(3) {
 				step(hour, one("consent", "consent", "consent", "consent", "consent", "object"), one(plans...), id)
 			}
@@ -83,14 +89,71 @@ const misreadings = `(() => {
 	return wrong;
 })()`
 
-// mustReadRight checks the open page at three widths.
-func mustReadRight(t *testing.T, p *browser.Tab, name string) {
+// inversions takes a run's events in their order, and returns those that are drawn left of an earlier one.
+// It finds them by their tooltips, and skips those that it cannot tell apart.
+const inversions = `((events) => {
+	const drawn = new Map();
+	for (const title of document.querySelectorAll(".plot :is(.move, .trouble, .leads, .phase) > title")) {
+		const el = title.parentNode, isMark = el.matches(".move"), { x, width } = el.getBBox();
+		const ends = isMark ? [el.transform.baseVal[0].matrix.e] : [x, width > 2 ? x + width : x];
+		for (const line of title.textContent.split("\n")) {
+			const m = /^Day (\d+) · (\d+):\d+(?: to .*?:\d+)? · (.*)/.exec(line);
+			const key = m && (m[1] - 1) * 24 + Number(m[2]) + "h " + m[3];
+			drawn.set(key, [...(drawn.get(key) ?? []), ends]);
+		}
+	}
+	const isUnique = (a) => events.filter((b) => a.Key === b.Key && a.End === b.End).length === 1;
+	const all = events.filter(isUnique).flatMap((e) => (drawn.get(e.Key) ?? []).map((ends) => ({ ...e, x: ends[e.End] })));
+	if (all.length < 3) return ["the events are not found"];
+	return all.flatMap((a) => all.filter((b) => (a.At - b.At || a.Step - b.Step) < 0 && b.x < a.x - 0.1)
+		.map((b) => b.Key + " is left of " + a.Key));
+})`
+
+// inversionsIn returns the script for a run. It takes the order from the run's steps, and not from its course.
+func inversionsIn(run *Run) string {
+	type event struct {
+		Key       string
+		End, Step int // End is 1 for the end of a bar
+		At        int64
+	}
+	f := filmOf(run)
+	key := func(at int64, text string) string { return fmt.Sprintf("%dh %s", (at-f.StartsAt)/3600, text) }
+	var all []event
+	for i, step := range f.Steps {
+		for _, m := range f.Course.Marks {
+			if m.Told == step.ID {
+				all = append(all, event{key(m.At, step.Text), 0, i, m.At})
+			}
+		}
+		for _, s := range f.Course.Spans {
+			isElection := step.item.RaftTerm > 0 && s.Words[0] == fmt.Sprint("Raft leader, term ", step.item.RaftTerm)
+			isProposal := step.Verb == "propose" && step.Kind == "move" && s.Plan == step.Plan && s.Kind == "open"
+			switch end := slices.Index(s.Told, step.ID); {
+			case end >= 0:
+				all = append(all, event{key(s.From, s.Words[0]), end, i, step.At})
+			case isElection:
+				all = append(all, event{key(s.From, f.Capitals[s.Lanes[0]].Name+": "+s.Words[0]), 0, i, s.From})
+			case isProposal:
+				all = append(all, event{key(s.From, s.Words[0]), 0, i, s.From})
+			}
+		}
+	}
+	data, _ := json.Marshal(all)
+	return inversions + "(" + string(data) + ")"
+}
+
+// mustReadRight checks the open page at three widths. Each further script returns more misreadings.
+func mustReadRight(t *testing.T, p *browser.Tab, name string, scripts ...string) {
 	t.Helper()
 	for _, width := range []int64{390, 800, 1366} {
 		p.Resize(width, 768)
 		p.Await(`(({ x, width }, plot) => Math.abs(x + width - plot.clientWidth) < 1)(
 			document.querySelector(".timeline path.rule").getBBox(), document.querySelector(".plot"))`)
-		if wrong := browser.Eval[[]string](p, misreadings); len(wrong) > 0 {
+		wrong := browser.Eval[[]string](p, misreadings)
+		for _, script := range scripts {
+			wrong = append(wrong, browser.Eval[[]string](p, script)...)
+		}
+		if len(wrong) > 0 {
 			t.Errorf("%s, at a width of %d: %d misreadings, such as: %s", name, width, len(wrong), wrong[0])
 		}
 	}
@@ -108,9 +171,31 @@ func TestMarksAndLabelsReadRight(t *testing.T) {
 		run := play(t, "crowd.yaml", []byte(crowdedTalks(uint64(seed), capitals)))
 		browser.Do(p, chromedp.Navigate(savePage(t, "", run)))
 		p.Await(`document.documentElement.dataset.ready === "yes"`)
-		mustReadRight(t, p, fmt.Sprintf("seed %d with %d capitals", seed, capitals))
+		mustReadRight(t, p, fmt.Sprintf("seed %d with %d capitals", seed, capitals), inversionsIn(run))
 	}
 	p.MustBeClean("file:")
+}
+
+func TestEventsOfOneTimeKeepTheirOrder(t *testing.T) {
+	const head = `format: 2
+capitals: [alder, birch, cedar, dune, elm]
+procedure: {rule: majority, window: 7d}
+plans: {truce: {terms: {buffer: 15 km}}, swap: {terms: {prisoners: all}}}
+script:
+  - {at: day 1, propose: truce, by: cedar}`
+	for name, steps := range map[string]string{
+		"a move before a fault": `
+  - {at: day 2, consent: truce, by: alder}
+  - {at: day 2, partition: [[alder, birch], [cedar, dune, elm]], for: 3d}
+  - {at: day 6, consent: truce, by: dune}`,
+		"a vote after its proposal": `
+  - {at: day 1, propose: swap, by: cedar}
+  - {at: day 1, consent: swap, by: alder}
+  - {at: day 3, consent: swap, by: birch}`,
+	} {
+		run := play(t, "ties.yaml", []byte(head+steps))
+		mustReadRight(t, browser.Open(t, savePage(t, "", run), 1366, 768, false), name, inversionsIn(run))
+	}
 }
 
 func TestAMoveAtARestartIsNotDrawnInTheCrash(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/trace"
 )
 
 // alone is a network in which some capitals are cut off.
@@ -102,5 +103,57 @@ func TestATypedFaultKnowsWhenItWasObserved(t *testing.T) {
 	faults := slices.DeleteFunc(l.course().Spans, func(s span) bool { return s.Kind != string(crash.Kind) })
 	if len(faults) != 1 || faults[0].From != int64(start+5) || faults[0].SeenBy != int64(start+8) {
 		t.Errorf("want one crash from 5 s that was observed before 8 s: %+v", faults)
+	}
+}
+
+func TestTypedFaultsAndMovesOfOneSecondKeepTheirOrder(t *testing.T) {
+	r := silentTalks(t)
+	at, l := r.Scenario.Start, NewLive(&r.Scenario.Charter)
+	note := func(after int, kind scenarios.FaultKind) Note {
+		return Note{After: after, At: at, Ended: at, Fault: &scenarios.Fault{Kind: kind, Capitals: []string{"south"}}}
+	}
+	l.Move(&r.Record[0])
+	l.Move(&r.Record[1])
+	l.SetTyped(Typed{Notes: func([]terms.Entry) []Note {
+		crash, restart := scenarios.FaultCrash, scenarios.FaultRestart
+		return []Note{note(1, crash), note(1, restart), note(2, crash), note(2, restart)}
+	}})
+	c := l.course()
+	first, second := c.Spans[1], c.Spans[2]
+	orders := []int{1, first.FromOrder, first.ToOrder, c.Marks[0].Order, second.FromOrder, second.ToOrder}
+	if !slices.IsSorted(orders) {
+		t.Errorf("a crash, a proposal and another crash have the orders %v", orders[1:])
+	}
+}
+
+func TestADeadlinesRowNamesNoCapitalAndSaysWhatItDecided(t *testing.T) {
+	r := silentTalks(t)
+	l := NewLive(&r.Scenario.Charter)
+	for i := range r.Record {
+		l.Move(&r.Record[i])
+	}
+	run := &Run{Run: &trace.Run{Scenario: r.Scenario, Report: r}}
+	ofRun := filmOf(run).Record[2]
+	for _, row := range []filmEntry{l.parts[2].Record[0], ofRun} {
+		if row.Who != -1 || row.Told == 0 || !strings.Contains(strings.ToLower(row.Text), "adopted") {
+			t.Errorf("the deadline's row is %+v", row)
+		}
+	}
+}
+
+func TestANodeIsNotStalledBeforeItsAdmissionOrItsStart(t *testing.T) {
+	r := silentTalks(t)
+	start, l := r.Scenario.Start, NewLive(&r.Scenario.Charter)
+	admission := r.Record[2]
+	admission.Result.Events = []terms.Event{{Kind: terms.EventAdmitted, Time: start + 60, Capitals: []string{"south"}}}
+	l.Move(&r.Record[0])
+	l.Move(&admission)
+	l.SetTyped(Typed{Notes: func([]terms.Entry) []Note {
+		heal := &scenarios.Fault{Kind: scenarios.FaultHeal}
+		return []Note{{After: 1, At: start, Ended: start + 61, Fault: heal,
+			NoQuorum: []string{"south"}, Down: []string{"lake"}}}
+	}})
+	if all := l.course().Spans; len(all) != 1 || all[0].From != int64(start+60) {
+		t.Errorf("want one stall from 60 s: %+v", all)
 	}
 }

@@ -3,6 +3,8 @@ package page
 import (
 	"slices"
 	"time"
+
+	"github.com/parley-sim/parley/node/terms"
 )
 
 // observation is something that the nodes have reported. Unlike the record and the notes, it cannot be read again.
@@ -10,6 +12,7 @@ type observation struct {
 	after int // how many entries of the record the page had
 	at    time.Time
 	show  func() // adds it to the page; the caller holds mu
+	leads uint64 // if it shows a leader, its Raft term
 }
 
 // observe calls show, and keeps it for replay if it has added anything. The caller holds mu.
@@ -17,7 +20,21 @@ func (l *Live) observe(at time.Time, show func()) {
 	before := len(l.parts)
 	show()
 	if len(l.parts) > before {
-		l.observed = append(l.observed, observation{len(l.entries), at, show})
+		l.observed = append(l.observed, observation{after: len(l.entries), at: at, show: show})
+	}
+}
+
+// putBeforeLaterLeaders orders the newest entry before the leaders of later Raft terms, which the page can have seen
+// first. Such entries come in bulk after a restart, so it leaves the rebuild to ReadNotes.
+func (l *Live) putBeforeLaterLeaders(e *terms.Entry) {
+	if e.RaftTerm == 0 || e.RaftTerm >= l.ledIn {
+		return
+	}
+	isLater := false
+	for i := range l.observed {
+		if isLater = isLater || l.observed[i].leads > e.RaftTerm; isLater {
+			l.observed[i].after, l.hasLateMoves = len(l.entries), true
+		}
 	}
 }
 

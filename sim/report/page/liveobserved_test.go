@@ -73,3 +73,27 @@ func TestALateNoteKeepsWhatWasObserved(t *testing.T) {
 		}
 	}
 }
+
+// After a skip, the page's clock can be behind the record. After a restart, it can see the leader before the moves.
+func TestNoMoveIsShownUnderALaterLeader(t *testing.T) {
+	r := silentTalks(t)
+	for _, clock := range []terms.Instant{r.Scenario.Start, r.EndedAt + 60} {
+		for seenAfter := range r.Record {
+			l := NewLive(&r.Scenario.Charter)
+			for i, e := range r.Record {
+				e.RaftTerm = 2
+				l.Move(&e)
+				if i == seenAfter {
+					l.SetStatus("isle", Machine{Answers: true, Role: "Leader", RaftTerm: 3, Leader: "isle"}, clock.Time())
+				}
+			}
+			l.ReadNotes()
+			elected := observedBy(t, l).Roles[0][0]
+			for _, part := range l.parts {
+				if part.Record != nil && part.Record[0].T >= elected {
+					t.Errorf("a leader that was seen after entry %d leads at %q", seenAfter, part.Record[0].Text)
+				}
+			}
+		}
+	}
+}

@@ -40,11 +40,11 @@ export function versionsOf(run, plan) {
     else groups.push([span]);
   }
   return groups.map((stages) => {
-    const [{ kind, version, from, words }] = stages;
+    const [{ kind, version, from, fromOrder, words }] = stages;
     const { stage, words: latest } = stages[stages.length - 1];
     const reached = latest.slice(0, -1).map((state) => `· ${stage === stages[0].stage ? "" : "up to "}${state}`);
     const labels = kind === "open" ? [...[...reached, "open"].map((state) => `v${version} ${state}`), `v${version}`] : words;
-    return { stages, span: { ...stages[stages.length - 1], from, words: labels } };
+    return { stages, span: { ...stages[stages.length - 1], from, fromOrder, words: labels } };
   });
 }
 
@@ -69,10 +69,11 @@ export function wantsOf(run, chosen, room) {
  * leftOfOthers returns where the terms without a row begin: at the proposal.
  * @param {Run} run
  * @param {string} plan
- * @param {Frame} frame
+ * @param {import("./layout.js").Axis} axis
  */
-export function leftOfOthers(run, plan, frame) {
-  return frame.xOf(run.course.spans.find((span) => span.plan === plan)?.from ?? run.start);
+export function leftOfOthers(run, plan, axis) {
+  const first = run.course.spans.find((span) => span.plan === plan);
+  return axis.xOf(first?.from ?? run.start, first?.fromOrder);
 }
 
 /**

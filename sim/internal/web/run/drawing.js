@@ -8,9 +8,10 @@ import { BAR, LINE, PLAIN } from "./blocks.js";
 import { FEW_ROWS } from "./folding.js";
 import { NAME_ABOVE, SIZE } from "./frame.js";
 import {
-  GRIP, MARK, TRACK, TROUBLES, areSame, bandsOf, deadlinesOf, decisionsOf, endsOf, extentOf, faultsOf, marksOf,
-  placeDecisions, placesIn, rectOf, spread, tracksOf,
+  GRIP, MARK, TRACK, TROUBLES, areSame, bandsOf, deadlinesOf, endsOf, extentOf, faultsOf,
+  placesIn, rectOf, tracksOf,
 } from "./layout.js";
+import { Placement, inOrder } from "./placement.js";
 import { reactionsOf } from "./reactions.js";
 import { rulerOf } from "./ruler.js";
 import { Stakes } from "./stakes.js";
@@ -77,7 +78,7 @@ export class Drawing {
     this.grips = [];
     /** @type {Box[]} faults and bands, which carry only their own words */
     this.solids = [];
-    this.decisions = placeDecisions(decisionsOf(run, frame.plan).filter(({ at }) => frame.reaches(at)), frame);
+    this.placement = new Placement(run, frame, (mark) => this.rankOf(mark));
 
     const phases = run.course.spans.filter((span) => span.plan && span.plan === frame.plan && frame.reaches(span.from));
     const decisions = phases.filter((span, i) => span.kind !== "open" && phases[i - 1]?.kind === "open");
@@ -91,9 +92,8 @@ export class Drawing {
     for (const { at, x, isUnused } of deadlines) {
       if (!isUnused) this.drawDeadline(x, phases.some((span) => !span.open && span.to === at));
     }
-    const marks = marksOf(run, frame.plan).filter((mark) => frame.reaches(mark.at));
-    for (const { plan, bar } of frame.blocks) this.placeMarks(undefined, bar.top + BAR / 2, marks.filter((mark) => mark.lane < 0 && mark.plan === plan));
-    for (const lane of frame.lanes) this.placeMarks(lane, lane.y, marks.filter((mark) => lane.capitals.includes(mark.lane)));
+    for (const block of frame.blocks) this.placeMarks(undefined, block.bar.top + BAR / 2, block);
+    for (const lane of frame.lanes) this.placeMarks(lane, lane.y, lane);
     const stakes = new Stakes(this);
     this.drawTies();
     this.shapes.push(...reactionsOf(this.marks, this.spans));
@@ -151,7 +151,7 @@ export class Drawing {
    * @param {number} bottom
    */
   place(span, lane, top, bottom) {
-    const box = { ...extentOf(span, this.frame), top, bottom };
+    const box = { ...extentOf(span, this.placement), top, bottom };
     this.spans.push({ span, lane, box });
     return box;
   }
@@ -204,7 +204,7 @@ export class Drawing {
       if (span.kind === "stalled") this.drawStall(span, lane);
     }
     const bands = bandsOf(run, frame.plan, capital);
-    const beneath = bands.map((band) => rectOf({ ...extentOf(band, frame), top: y - MARK, bottom: y + MARK }));
+    const beneath = bands.map((band) => rectOf({ ...extentOf(band, this.placement), top: y - MARK, bottom: y + MARK }));
     this.shapes.push(...beneath.map((rect) => s("rect.beneath", rect))); // a band hides the line, but not a fault
     const faults = faultsOf(run, capital);
     const lowest = Math.floor((lane.box.bottom - y - MARK) / TRACK); // a drag can bring more faults together than the row has tracks
@@ -242,7 +242,7 @@ export class Drawing {
    * @param {Lane} lane
    */
   drawBand(span, lane) {
-    const box = { ...extentOf(span, this.frame), top: lane.y - MARK, bottom: lane.y + MARK };
+    const box = { ...extentOf(span, this.placement), top: lane.y - MARK, bottom: lane.y + MARK };
     this.solids.push(box);
     this.bands.push({ span, lane, box });
     this.shapes.push(s("rect.copy", { ...rectOf(box), rx: 4 }));
@@ -268,7 +268,7 @@ export class Drawing {
     const y = box.bottom - 4;
     const text = span.words[span.words.length - 1];
     const beside = [{ text: `← ${text}`, x: end + GRIP + 2, y }, { text: `${text} →`, x: start - GRIP - 2, y, anchor: "end" }];
-    const bands = track ? [] : bandsOf(this.run, this.frame.plan, lane.capital).map((band) => extentOf(band, this.frame));
+    const bands = track ? [] : bandsOf(this.run, this.frame.plan, lane.capital).map((band) => extentOf(band, this.placement));
     const right = Math.min(box.right, ...bands.filter((band) => band.right > box.left).map((band) => band.left));
     const above = [{ text, x: box.left, y: lane.y - 12 }, { text, x: box.right, y: lane.y - 12, anchor: "end" }];
     if (this.frame.isNarrow) above.push(...above.map((form) => ({ ...form, y: lane.y + 23 })));
@@ -283,7 +283,7 @@ export class Drawing {
    * @param {Span} span
    */
   drawDirections(span) {
-    const { left, right } = extentOf(span, this.frame);
+    const { left, right } = extentOf(span, this.placement);
     span.arrows?.slice(0, MOST_DIRECTIONS).forEach((link, i) => {
       const [sender, receiver] = link.map((c) => this.frame.laneOf(c));
       if (!sender || !receiver) return;
@@ -296,18 +296,12 @@ export class Drawing {
   /**
    * @param {Lane | undefined} lane without one, the marks are on the bar
    * @param {number} y
-   * @param {Mark[]} marks
+   * @param {import("./placement.js").Row} row
    */
-  placeMarks(lane, y, marks) {
-    const faults = this.spans.filter(({ span, box }) => span.kind in TROUBLES && box.top < y && y < box.bottom);
-    const ends = faults.flatMap(({ box }) => endsOf(box));
-    const ranked = marks.map((mark) => {
-      const caused = faults.find(({ span }) => span.step && mark.setsOff?.includes(span.step.index));
-      return { mark, rank: this.rankOf(mark), before: caused ? endsOf(caused.box)[0] : Infinity };
-    });
+  placeMarks(lane, y, row) {
     /** @type {PlacedMark[][]} */
     const groups = [];
-    for (const { mark, rank, x, others } of spread(ranked, this.frame, ends, this.decisions)) {
+    for (const { mark, rank, x, others } of this.placement.spotsOf(row)) {
       const box = { left: x - MARK, right: x + MARK, top: y - MARK, bottom: y + MARK };
       const placed = { mark, lane, x, y, box, rank, others, el: this.drawMark(mark, x, y, others) };
       if (!groups.length || !areAlike(this.marks[this.marks.length - 1], placed)) groups.push([]);
@@ -402,7 +396,7 @@ export class Drawing {
    * @param {Mark[]} others for which it also stands
    */
   drawMark(mark, x, y, others) {
-    const all = [mark, ...others].sort((a, b) => a.at - b.at);
+    const all = [mark, ...others].sort(inOrder);
     const kind = others.every((other) => lookOf(other) === lookOf(mark)) ? lookOf(mark) : "mixed";
     const follows = all.every((one) => one.policy || ["arrival", "violation", "extension"].includes(one.kind));
     const isStruck = all.every((one) => one.refused || one.givenUp || one.kind === "dropped");

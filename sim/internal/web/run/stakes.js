@@ -39,7 +39,8 @@ export class Stakes {
       if (row) this.drawRow(row, slot);
     }
     if (!others || !stake || !parts.length) return;
-    const box = { left: leftOfOthers(run, plan, frame), right: frame.width, top: others.top, bottom: others.bottom };
+    const left = leftOfOthers(run, plan, this.drawing.placement);
+    const box = { left, right: frame.width, top: others.top, bottom: others.bottom };
     const unplaced = stake.rows.filter(({ key }) => key.startsWith("term ") && !rows.some((slot) => slot.key === key)).length;
     const most = (box.bottom - box.top) / LINE;
     const lines = othersOf({ ...stake, more: (stake.more ?? 0) + unplaced }, box.right - box.left, most);
@@ -81,7 +82,7 @@ export class Stakes {
     const due = deadlinesOf(drawing.run, span.plan).at(-1)?.at ?? 0;
     const boxOf = (/** @type {Span} */ one) => {
       const outlastsRun = one.open && one.kind === "open" && due > one.to;
-      return { ...extentOf(outlastsRun ? { ...one, open: false, to: due } : one, frame), top, bottom: top + BAR };
+      return { ...extentOf(outlastsRun ? { ...one, open: false, to: due } : one, drawing.placement), top, bottom: top + BAR };
     };
     const box = boxOf(span);
     if (span.plan === frame.plan) drawing.spans.push(...stages.map((stage) => ({ span: stage, box: boxOf(stage) })));
@@ -102,14 +103,16 @@ export class Stakes {
     const hasFlagLine = bottom - top >= 2 * LINE || !pieces.length; // not for a veto that a drag has brought
     const flagTop = bottom - (hasFlagLine ? LINE + 1 : 4);
     for (const span of pieces) {
-      const box = { ...extentOf(span, frame), top, bottom };
+      const box = { ...extentOf(span, drawing.placement), top, bottom };
       const words = `${row.name}: ${span.words[0]}`;
       this.shapes.push(s(`rect.piece.is-${span.kind}`, { ...rectOf(box), rx: 4 }, drawing.titleOf(span, words)));
       this.fill(`is-${span.kind}`, [...span.words, "…"], row.flags ? { ...box, bottom: flagTop } : box);
       if (span.version) this.values.push({ span, box, name: words });
       if (span.kind === "met" || pieces.length === 1) this.drawArrow(row.source, box);
     }
-    row.flags?.filter(isDrawn).forEach((flag, i, all) => this.drawFlag(flag, all[i - 1], { ...extentOf(flag, frame), top: flagTop, bottom }));
+    row.flags?.filter(isDrawn).forEach((flag, i, all) => {
+      this.drawFlag(flag, all[i - 1], { ...extentOf(flag, drawing.placement), top: flagTop, bottom });
+    });
   }
 
   /**
@@ -149,7 +152,7 @@ export class Stakes {
     const most = Math.max(needed, ...steps.map(({ count = 0 }) => count));
     const yOf = (count = 0) => bottom - 1 - ((bottom - top - 1) * count) / most;
     for (const span of steps) {
-      const box = { ...extentOf(span, frame), top: yOf(span.count), bottom };
+      const box = { ...extentOf(span, drawing.placement), top: yOf(span.count), bottom };
       this.shapes.push(s(`rect.stair.is-${span.kind}`, rectOf(box), drawing.titleOf(span, span.words[0])));
       this.fill("pledged", span.words, { ...box, top: bottom - LINE });
     }

@@ -4,12 +4,12 @@
 /**
  * @typedef {{kind: string, from: number, to: number, open?: boolean, lanes?: number[], plan?: string, words: string[], step?: ScriptStep,
  *   endStep?: ScriptStep, arrows?: [number, number][], atDeadline?: boolean, stage?: string, version?: number, count?: number,
- *   told?: number[], seenBy?: number, index?: number}} Span
+ *   told?: number[], seenBy?: number, fromOrder?: number, toOrder?: number}} Span
  */
 /**
  * @typedef {{kind: string, verb?: string, at: number, lane: number, plan?: string, to?: number, open?: boolean, refused?: boolean, givenUp?: boolean,
  *   conditional?: boolean, policy?: boolean, decides?: boolean, step?: ScriptStep, text?: string, words: string[],
- *   holdsBack?: boolean, unseen?: boolean, setsOff?: number[], told?: Step, wait?: number}} Mark
+ *   holdsBack?: boolean, unseen?: boolean, setsOff?: number[], told?: Step, wait?: number, order: number}} Mark
  */
 /** @typedef {{plan: string, at: number, stage: string, opened: number, superseded?: boolean}} Deadline */
 /** @typedef {Span & {lane: number, stored?: number, restarted?: boolean}} Band */

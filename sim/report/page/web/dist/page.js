@@ -283,11 +283,11 @@
       const parts = run.live || run.still ? liveParts(run) : simulatedParts(run);
       const total = { moment: 0, idle: 0 };
       for (const p of parts) total[p.kind] += p.weight;
-      const share2 = { moment: total.idle ? MOMENTS : 1, idle: total.moment ? 1 - MOMENTS : 1 };
+      const share = { moment: total.idle ? MOMENTS : 1, idle: total.moment ? 1 - MOMENTS : 1 };
       let x = 0;
       for (const p of parts) {
         p.x0 = x;
-        x += total[p.kind] ? share2[p.kind] * p.weight / total[p.kind] : 0;
+        x += total[p.kind] ? share[p.kind] * p.weight / total[p.kind] : 0;
         p.x1 = x;
       }
       for (const p of parts) {
@@ -652,7 +652,8 @@
     /** stepOfMove returns the step of a move of the record. Both are counted from 0. It returns -1 if
         there is no such step. */
     stepOfMove(move) {
-      const index = this.record[move]?.index;
+      const { index, told } = this.record[move] ?? {};
+      if (told) return this.steps.findIndex((s2) => s2.id === told);
       let later = this.record.filter((e, i) => i > move && e.index === index).length;
       return index ? this.steps.findLastIndex((s2) => s2.index === index && later-- === 0) : -1;
     }
@@ -1220,12 +1221,12 @@
       const size = Math.max(24, this.least);
       const half = width / scale2 / 2;
       const view2 = { left: CENTRE - half, right: CENTRE + half, top, bottom };
-      const sideOf2 = ({ x }) => x < CENTRE - 1 ? { ...view2, right: CENTRE - 3 } : x > CENTRE + 1 ? { ...view2, left: CENTRE + 3 } : view2;
+      const sideOf = ({ x }) => x < CENTRE - 1 ? { ...view2, right: CENTRE - 3 } : x > CENTRE + 1 ? { ...view2, left: CENTRE + 3 } : view2;
       return { view: view2, labels: this.places.map((p, i) => ({
         text: this.run.capitals[i].name,
         size,
         anchor: "middle",
-        room: sideOf2(p),
+        room: sideOf(p),
         x: p.x + 20 * Math.cos(p.a),
         y: isAbove(p) ? p.y - this.node - 12 : p.y + this.node + 8 + 0.9 * size
       })) };
@@ -1364,8 +1365,8 @@
       if (this.places.length > FEW) return 0.5;
       const others = this.places.filter((place2) => place2 !== p && place2 !== q2);
       const links = others.flatMap((a, i) => others.slice(0, i).map((b) => [a, b]));
-      const room = (share2) => Math.min(ENOUGH, ...links.map(([a, b]) => distanceToLine(along(p, q2, share2), a, b)));
-      return [0.5, 0.42, 0.38, 0.33, 0.28].reduce((best, share2) => room(share2) > room(best) ? share2 : best);
+      const room = (share) => Math.min(ENOUGH, ...links.map(([a, b]) => distanceToLine(along(p, q2, share), a, b)));
+      return [0.5, 0.42, 0.38, 0.33, 0.28].reduce((best, share) => room(share) > room(best) ? share : best);
     }
     sentence(leader, roles, reach, lines, voteless) {
       const { run } = this;
@@ -1408,8 +1409,8 @@
   function same(a, b) {
     return !!a.cut === !!b.cut && !!a.held === !!b.held && (a.drop ?? 0) === (b.drop ?? 0) && (a.slow ?? 0) === (b.slow ?? 0) && !!a.entries === !!b.entries;
   }
-  function along(a, b, share2) {
-    return { x: a.x + (b.x - a.x) * share2, y: a.y + (b.y - a.y) * share2 };
+  function along(a, b, share) {
+    return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
   }
   function arrow(p, q2, at3, size = 9) {
     const [x, y] = [p.x + (q2.x - p.x) * at3, p.y + (q2.y - p.y) * at3];
@@ -2276,8 +2277,6 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   var MARK = 8;
   var TRACK = 18;
   var GRIP = 6;
-  var PITCH = 2 * MARK + 2;
-  var FARTHEST = 3 * PITCH;
   var TROUBLES = { crash: "down", wipe: "wiped", partition: "apart", isolate: "apart" };
   var isUnfolded = (run, chosen, plan) => plan === chosen || run.plans.size <= 2;
   function marksOf(run, plan) {
@@ -2289,15 +2288,15 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     const last = run.live ? run.end : Infinity;
     return run.course.deadlines.filter((deadline) => deadline.plan === plan && !deadline.superseded && deadline.at <= last);
   }
+  var isFault = (span) => !span.plan && span.kind !== "leader" && span.kind !== "stalled";
   function faultsOf(run, capital) {
-    const isFault = (span) => span.kind !== "leader" && span.kind !== "stalled";
     return run.course.spans.filter((span) => isFault(span) && span.lanes?.includes(capital)).sort((a, b) => a.from - b.from);
   }
   function bandsOf(run, plan, capital) {
     return run.course.bands.filter((band) => band.plan === plan && band.lane === capital);
   }
   function extentOf(span, axis) {
-    return { left: axis.xOf(span.from), right: span.open ? axis.right : axis.xOf(span.to) };
+    return { left: axis.xOf(span.from, span.fromOrder), right: span.open ? axis.right : axis.xOf(span.to, span.toOrder) };
   }
   function endsOf({ left, right }) {
     const middle = (left + right) / 2;
@@ -2313,79 +2312,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       return track;
     });
   }
-  function decisionsOf(run, plan) {
-    const changes = run.course.spans.filter((span, i, all) => span.plan && span.plan === all[i - 1]?.plan);
-    const ofBars = changes.map(({ from, index, kind }) => ({ at: from, index, isOpen: kind === "open" }));
-    return [...ofBars, ...deadlinesOf(run, plan)];
-  }
-  function placeDecisions(decisions, axis) {
-    const placed = [];
-    for (const one of decisions.toSorted((a, b) => a.at - b.at)) {
-      const x = axis.xOf(one.at);
-      const gap = x - (placed.at(-1)?.x ?? -Infinity);
-      const isCrowded = gap > 0 && gap < PITCH;
-      if (!isCrowded || !one.isOpen) placed.push({ ...one, x });
-    }
-    return placed;
-  }
-  function sideOf({ at: at3, kind, told, refused }, decision) {
-    if (at3 !== decision.at) return at3 - decision.at;
-    if (!told?.index || !decision.index || kind === "waiting") return 0;
-    if (told.index === decision.index) return refused ? 1 : -1;
-    return told.index - decision.index;
-  }
-  function boundsOf(mark2, decisions, axis) {
-    let [from, to2] = [axis.left, axis.right];
-    for (const decision of decisions) {
-      const side = sideOf(mark2, decision);
-      if (side > 0) from = Math.max(from, decision.x);
-      if (side < 0) to2 = Math.min(to2, decision.x);
-    }
-    return { from, to: to2 };
-  }
   var areSame = (a, b) => a.plan === b.plan && a.kind === b.kind && a.words[0] === b.words[0];
-  function spread(ranked, axis, ends, decisions) {
-    const spots = [];
-    for (const one of ranked.toSorted((a, b) => a.mark.at - b.mark.at)) {
-      const last = spots.at(-1);
-      const exact = axis.xOf(one.mark.at);
-      const { from, to: to2 } = boundsOf(one.mark, decisions, axis);
-      const x = Math.max(exact, (last?.x ?? -Infinity) + PITCH);
-      const least = Math.max(from, exact - PITCH, (last?.least ?? -Infinity) + PITCH);
-      const hasRoom = least <= to2 && x - exact <= FARTHEST;
-      const isInBloc = last?.to === to2 && x > exact && last.mark.lane !== one.mark.lane && areSame(last.mark, one.mark);
-      const canShare = last && from <= last.to && last.from <= to2;
-      if (canShare && (isInBloc || !hasRoom)) {
-        share(last, one, from, to2);
-        continue;
-      }
-      const clear = Math.min(clearOf(ends, x, Math.max(from, (last?.x ?? -Infinity) + PITCH)), to2);
-      spots.push({ ...one, others: [], x: clear, least: Math.min(least, to2), from, to: to2 });
-    }
-    let limit = axis.right;
-    for (const spot of spots.toReversed()) {
-      spot.x = Math.max(Math.min(spot.x, spot.to, limit, spot.before - MARK - GRIP), spot.least);
-      limit = spot.x - PITCH;
-    }
-    return spots;
-  }
-  function share(spot, one, from, to2) {
-    spot.others.push(one.rank > spot.rank ? spot.mark : one.mark);
-    if (one.rank > spot.rank) Object.assign(spot, one);
-    spot.from = Math.max(spot.from, from);
-    spot.to = Math.min(spot.to, to2);
-    spot.least = Math.min(Math.max(spot.least, from), spot.to);
-    spot.x = Math.max(spot.x, spot.least);
-  }
-  function clearOf(ends, x, from) {
-    for (const end of ends) {
-      if (Math.abs(x - end) >= MARK + GRIP) continue;
-      const [ahead, behind] = [end - MARK - GRIP, end + MARK + GRIP];
-      const goesAhead = x < end && ahead >= from;
-      x = goesAhead ? ahead : behind;
-    }
-    return x;
-  }
   function place(el, { left, top, right, bottom }) {
     Object.assign(el.style, { left: `${left}px`, top: `${top}px`, width: `${right - left}px`, height: `${bottom - top}px` });
   }
@@ -5307,11 +5234,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       else groups.push([span]);
     }
     return groups.map((stages) => {
-      const [{ kind, version, from, words }] = stages;
+      const [{ kind, version, from, fromOrder, words }] = stages;
       const { stage, words: latest } = stages[stages.length - 1];
       const reached = latest.slice(0, -1).map((state) => `· ${stage === stages[0].stage ? "" : "up to "}${state}`);
       const labels = kind === "open" ? [...[...reached, "open"].map((state) => `v${version} ${state}`), `v${version}`] : words;
-      return { stages, span: { ...stages[stages.length - 1], from, words: labels } };
+      return { stages, span: { ...stages[stages.length - 1], from, fromOrder, words: labels } };
     });
   }
   function wantsOf(run, chosen, room) {
@@ -5326,8 +5253,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       ...flags.map((flag) => want(flag, flag.words.at(room < 2 * WIDEST ? -1 : 0)))
     ];
   }
-  function leftOfOthers(run, plan, frame) {
-    return frame.xOf(run.course.spans.find((span) => span.plan === plan)?.from ?? run.start);
+  function leftOfOthers(run, plan, axis) {
+    const first = run.course.spans.find((span) => span.plan === plan);
+    return axis.xOf(first?.from ?? run.start, first?.fromOrder);
   }
   function othersOf({ others = [], more }, width, most) {
     const linesWith = (n2) => {
@@ -5740,6 +5668,179 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     return [fault, worth, why || detail].filter(Boolean);
   }
 
+  // sim/internal/web/run/placement.js
+  var PITCH = 2 * MARK + 2;
+  var FARTHEST = 3 * PITCH;
+  var inOrder = (a, b) => a.at - b.at || (a.order && b.order ? a.order - b.order : 0);
+  var Placement = class {
+    /**
+     * @param {Run} run
+     * @param {Frame} frame
+     * @param {(mark: Mark) => number} rankOf a shared spot shows the mark with the highest rank
+     */
+    constructor(run, frame, rankOf) {
+      this.frame = frame;
+      this.left = frame.left;
+      this.right = frame.right;
+      this.rankOf = rankOf;
+      this.fixed = fixedEventsOf(run, frame);
+      this.columns = [];
+      this.rows = new Map([...frame.blocks, ...frame.lanes].map((row2) => [
+        row2,
+        /** @type {Member[]} */
+        []
+      ]));
+      this.grips = new Map(frame.lanes.map((lane) => [lane, gripsOf(run, lane, frame)]));
+      for (const mark2 of marksOf(run, frame.plan).sort(inOrder)) {
+        const row2 = mark2.lane < 0 ? frame.blocks.find(({ plan }) => plan === mark2.plan) : frame.laneOf(mark2.lane);
+        if (row2 && frame.reaches(mark2.at)) this.add(mark2, row2);
+      }
+      this.pushBack();
+      this.members = this.columns.flatMap(({ members }) => members);
+    }
+    /**
+     * add places the next mark. If its row has no room, it shares the row's last spot. So do equal moves of several
+     * capitals that would touch.
+     * @param {Mark} mark
+     * @param {Row} row
+     */
+    add(mark2, row2) {
+      const neighbour = this.rows.get(row2)?.at(-1);
+      const column = this.columnFor(mark2, row2);
+      const member = { mark: mark2, row: row2, column };
+      column.members.push(member);
+      this.columns.push(column);
+      this.rows.get(row2)?.push(member);
+      if (!neighbour) return;
+      const last = neighbour.column;
+      const touches = last.x + PITCH > column.x;
+      const isTooFar = touches && last.x + PITCH - this.frame.xOf(mark2.at) > FARTHEST;
+      const hasRoom = last.least + PITCH <= column.to && !isTooFar;
+      const isInBloc = touches && last.to === column.to && neighbour.mark.lane !== mark2.lane && areSame(neighbour.mark, mark2);
+      const canShare = column.from <= last.to;
+      if (canShare && (isInBloc || !hasRoom)) {
+        this.mergeInto(last);
+        return;
+      }
+      column.x = clamp(last.x + PITCH, column.x, column.to);
+      column.least = clamp(last.least + PITCH, column.least, column.to);
+    }
+    /**
+     * columnFor returns an empty column for the next mark, not left of any earlier event.
+     * @param {Mark} mark
+     * @param {Row} row
+     * @returns {Column}
+     */
+    columnFor(mark2, row2) {
+      const previous = this.columns.at(-1);
+      const exact = this.frame.xOf(mark2.at);
+      const [from, to2] = boundsOf(mark2, this.fixed, this.left, this.right);
+      const [gripBefore, gripAfter] = boundsOf(mark2, this.grips.get(row2) ?? [], -Infinity, Infinity);
+      const x = clamp(gripBefore + MARK + GRIP, Math.max(exact, previous?.x ?? from), to2);
+      const least = Math.max(from, exact - PITCH, previous?.least ?? from);
+      return { members: [], x, from, to: to2, least, most: gripAfter - MARK - GRIP };
+    }
+    /**
+     * mergeInto moves all later marks into a column: what came between two moves of one spot can only be at that spot.
+     * @param {Column} column
+     */
+    mergeInto(column) {
+      for (const later of this.columns.splice(this.columns.lastIndexOf(column) + 1)) {
+        for (const member of later.members) member.column = column;
+        column.members.push(...later.members);
+        column.least = clamp(later.least, column.least, column.to);
+        column.x = clamp(later.x, column.x, column.to);
+        column.most = Math.min(column.most, later.most);
+      }
+    }
+    /** pushBack moves columns to the left, as far as they can go, until they cover no later mark or grip. */
+    pushBack() {
+      const nextInRow = /* @__PURE__ */ new Map();
+      let limit = this.right;
+      for (const column of this.columns.toReversed()) {
+        for (const { row: row2 } of column.members) limit = Math.min(limit, (nextInRow.get(row2) ?? Infinity) - PITCH);
+        column.x = Math.max(Math.min(column.x, column.most, limit), column.least);
+        for (const { row: row2 } of column.members) nextInRow.set(row2, column.x);
+        limit = column.x;
+      }
+    }
+    /**
+     * spotsOf returns the marks of a row, from the left.
+     * @param {Row} row
+     * @returns {Spot[]}
+     */
+    spotsOf(row2) {
+      const spots = /* @__PURE__ */ new Map();
+      for (const { mark: mark2, column } of this.rows.get(row2) ?? []) {
+        const rank2 = this.rankOf(mark2);
+        const spot = spots.get(column);
+        if (!spot) spots.set(column, { mark: mark2, rank: rank2, others: [], x: column.x });
+        else if (rank2 > spot.rank) Object.assign(spot, { mark: mark2, rank: rank2, others: [...spot.others, spot.mark] });
+        else spot.others.push(mark2);
+      }
+      return [...spots.values()];
+    }
+    /**
+     * xOf returns the place of a bar's end: as near to its time as the marks before and after it allow.
+     * @param {number} at
+     * @param {number} [order]
+     */
+    xOf(at3, order) {
+      const { members } = this;
+      const event = { at: at3, order };
+      const before = members[countWhile(members, ({ mark: mark2 }) => inOrder(mark2, event) < 0) - 1];
+      const after = members[countWhile(members, ({ mark: mark2 }) => inOrder(mark2, event) <= 0)];
+      return clamp(this.frame.xOf(at3), before?.column.x ?? this.left, after?.column.x ?? this.right);
+    }
+  };
+  function clamp(x, least, most) {
+    return Math.min(Math.max(x, least), most);
+  }
+  function countWhile(members, holds) {
+    let [low, high] = [0, members.length];
+    while (low < high) {
+      const middle = low + high >> 1;
+      if (holds(members[middle])) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+  function eventsOf({ from, fromOrder, to: to2, toOrder, open }) {
+    const start = { at: from, order: fromOrder };
+    return open ? [start] : [start, { at: to2, order: toOrder }];
+  }
+  function fixedEventsOf(run, frame) {
+    const spans = run.course.spans;
+    const events = [...spans.filter(isFault).flatMap(eventsOf), ...deadlinesOf(run, frame.plan)];
+    const changes = spans.filter((span, i) => span.plan && span.plan === spans[i - 1]?.plan);
+    let last = -Infinity;
+    for (const span of changes.sort((a, b) => a.from - b.from)) {
+      const x = frame.xOf(span.from);
+      const isCrowded = x > last && x - last < PITCH;
+      if (isCrowded && span.kind === "open") continue;
+      events.push({ at: span.from, order: span.fromOrder });
+      last = x;
+    }
+    return events.filter(({ at: at3 }) => frame.reaches(at3)).map(({ at: at3, order }) => ({ at: at3, order, x: frame.xOf(at3) }));
+  }
+  function gripsOf(run, lane, frame) {
+    const faults = faultsOf(run, lane.capital);
+    const tracks = tracksOf(faults, frame);
+    return faults.filter((_, i) => tracks[i] === 0).flatMap((span) => {
+      const [start, end = { at: Infinity }] = eventsOf(span);
+      const [left, right] = endsOf(extentOf(span, frame));
+      return [{ ...start, x: left }, { ...end, x: right }];
+    });
+  }
+  function boundsOf(mark2, events, from, to2) {
+    for (const event of events) {
+      const side = inOrder(mark2, event);
+      if (side > 0) from = Math.max(from, event.x);
+      if (side < 0) to2 = Math.min(to2, event.x);
+    }
+    return [from, to2];
+  }
+
   // sim/internal/web/run/reactions.js
   var HEAD = 6;
   var BOW = 22;
@@ -5864,7 +5965,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         if (row2) this.drawRow(row2, slot);
       }
       if (!others || !stake || !parts.length) return;
-      const box = { left: leftOfOthers(run, plan, frame), right: frame.width, top: others.top, bottom: others.bottom };
+      const left = leftOfOthers(run, plan, this.drawing.placement);
+      const box = { left, right: frame.width, top: others.top, bottom: others.bottom };
       const unplaced = stake.rows.filter(({ key }) => key.startsWith("term ") && !rows.some((slot) => slot.key === key)).length;
       const most = (box.bottom - box.top) / LINE;
       const lines = othersOf({ ...stake, more: (stake.more ?? 0) + unplaced }, box.right - box.left, most);
@@ -5903,7 +6005,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const due = deadlinesOf(drawing.run, span.plan).at(-1)?.at ?? 0;
       const boxOf2 = (one) => {
         const outlastsRun = one.open && one.kind === "open" && due > one.to;
-        return { ...extentOf(outlastsRun ? { ...one, open: false, to: due } : one, frame), top, bottom: top + BAR2 };
+        return { ...extentOf(outlastsRun ? { ...one, open: false, to: due } : one, drawing.placement), top, bottom: top + BAR2 };
       };
       const box = boxOf2(span);
       if (span.plan === frame.plan) drawing.spans.push(...stages.map((stage) => ({ span: stage, box: boxOf2(stage) })));
@@ -5923,14 +6025,16 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const hasFlagLine = bottom - top >= 2 * LINE || !pieces.length;
       const flagTop = bottom - (hasFlagLine ? LINE + 1 : 4);
       for (const span of pieces) {
-        const box = { ...extentOf(span, frame), top, bottom };
+        const box = { ...extentOf(span, drawing.placement), top, bottom };
         const words = `${row2.name}: ${span.words[0]}`;
         this.shapes.push(s(`rect.piece.is-${span.kind}`, { ...rectOf(box), rx: 4 }, drawing.titleOf(span, words)));
         this.fill(`is-${span.kind}`, [...span.words, "…"], row2.flags ? { ...box, bottom: flagTop } : box);
         if (span.version) this.values.push({ span, box, name: words });
         if (span.kind === "met" || pieces.length === 1) this.drawArrow(row2.source, box);
       }
-      row2.flags?.filter(isDrawn).forEach((flag, i, all) => this.drawFlag(flag, all[i - 1], { ...extentOf(flag, frame), top: flagTop, bottom }));
+      row2.flags?.filter(isDrawn).forEach((flag, i, all) => {
+        this.drawFlag(flag, all[i - 1], { ...extentOf(flag, drawing.placement), top: flagTop, bottom });
+      });
     }
     /**
      * @param {Span} flag
@@ -5967,7 +6071,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const most = Math.max(needed, ...steps.map(({ count: count2 = 0 }) => count2));
       const yOf = (count2 = 0) => bottom - 1 - (bottom - top - 1) * count2 / most;
       for (const span of steps) {
-        const box = { ...extentOf(span, frame), top: yOf(span.count), bottom };
+        const box = { ...extentOf(span, drawing.placement), top: yOf(span.count), bottom };
         this.shapes.push(s(`rect.stair.is-${span.kind}`, rectOf(box), drawing.titleOf(span, span.words[0])));
         this.fill("pledged", span.words, { ...box, top: bottom - LINE });
       }
@@ -6006,7 +6110,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.labels = [];
       this.grips = [];
       this.solids = [];
-      this.decisions = placeDecisions(decisionsOf(run, frame.plan).filter(({ at: at3 }) => frame.reaches(at3)), frame);
+      this.placement = new Placement(run, frame, (mark2) => this.rankOf(mark2));
       const phases = run.course.spans.filter((span) => span.plan && span.plan === frame.plan && frame.reaches(span.from));
       const decisions = phases.filter((span, i) => span.kind !== "open" && phases[i - 1]?.kind === "open");
       this.hasUnobserved = run.live && !run.political && run.observedFrom >= 1e3;
@@ -6018,9 +6122,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       for (const { at: at3, x, isUnused } of deadlines) {
         if (!isUnused) this.drawDeadline(x, phases.some((span) => !span.open && span.to === at3));
       }
-      const marks = marksOf(run, frame.plan).filter((mark2) => frame.reaches(mark2.at));
-      for (const { plan: plan2, bar: bar2 } of frame.blocks) this.placeMarks(void 0, bar2.top + BAR2 / 2, marks.filter((mark2) => mark2.lane < 0 && mark2.plan === plan2));
-      for (const lane of frame.lanes) this.placeMarks(lane, lane.y, marks.filter((mark2) => lane.capitals.includes(mark2.lane)));
+      for (const block of frame.blocks) this.placeMarks(void 0, block.bar.top + BAR2 / 2, block);
+      for (const lane of frame.lanes) this.placeMarks(lane, lane.y, lane);
       const stakes = new Stakes(this);
       this.drawTies();
       this.shapes.push(...reactionsOf(this.marks, this.spans));
@@ -6087,7 +6190,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {number} bottom
      */
     place(span, lane, top, bottom) {
-      const box = { ...extentOf(span, this.frame), top, bottom };
+      const box = { ...extentOf(span, this.placement), top, bottom };
       this.spans.push({ span, lane, box });
       return box;
     }
@@ -6136,7 +6239,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         if (span.kind === "stalled") this.drawStall(span, lane);
       }
       const bands = bandsOf(run, frame.plan, capital);
-      const beneath = bands.map((band) => rectOf({ ...extentOf(band, frame), top: y - MARK, bottom: y + MARK }));
+      const beneath = bands.map((band) => rectOf({ ...extentOf(band, this.placement), top: y - MARK, bottom: y + MARK }));
       this.shapes.push(...beneath.map((rect) => s("rect.beneath", rect)));
       const faults = faultsOf(run, capital);
       const lowest = Math.floor((lane.box.bottom - y - MARK) / TRACK);
@@ -6171,7 +6274,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {Lane} lane
      */
     drawBand(span, lane) {
-      const box = { ...extentOf(span, this.frame), top: lane.y - MARK, bottom: lane.y + MARK };
+      const box = { ...extentOf(span, this.placement), top: lane.y - MARK, bottom: lane.y + MARK };
       this.solids.push(box);
       this.bands.push({ span, lane, box });
       this.shapes.push(s("rect.copy", { ...rectOf(box), rx: 4 }));
@@ -6195,7 +6298,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const y = box.bottom - 4;
       const text = span.words[span.words.length - 1];
       const beside = [{ text: `← ${text}`, x: end + GRIP + 2, y }, { text: `${text} →`, x: start - GRIP - 2, y, anchor: "end" }];
-      const bands = track ? [] : bandsOf(this.run, this.frame.plan, lane.capital).map((band) => extentOf(band, this.frame));
+      const bands = track ? [] : bandsOf(this.run, this.frame.plan, lane.capital).map((band) => extentOf(band, this.placement));
       const right = Math.min(box.right, ...bands.filter((band) => band.right > box.left).map((band) => band.left));
       const above = [{ text, x: box.left, y: lane.y - 12 }, { text, x: box.right, y: lane.y - 12, anchor: "end" }];
       if (this.frame.isNarrow) above.push(...above.map((form) => ({ ...form, y: lane.y + 23 })));
@@ -6209,7 +6312,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {Span} span
      */
     drawDirections(span) {
-      const { left, right } = extentOf(span, this.frame);
+      const { left, right } = extentOf(span, this.placement);
       span.arrows?.slice(0, MOST_DIRECTIONS).forEach((link, i) => {
         const [sender, receiver] = link.map((c) => this.frame.laneOf(c));
         if (!sender || !receiver) return;
@@ -6221,17 +6324,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     /**
      * @param {Lane | undefined} lane without one, the marks are on the bar
      * @param {number} y
-     * @param {Mark[]} marks
+     * @param {import("./placement.js").Row} row
      */
-    placeMarks(lane, y, marks) {
-      const faults = this.spans.filter(({ span, box }) => span.kind in TROUBLES && box.top < y && y < box.bottom);
-      const ends = faults.flatMap(({ box }) => endsOf(box));
-      const ranked = marks.map((mark2) => {
-        const caused = faults.find(({ span }) => span.step && mark2.setsOff?.includes(span.step.index));
-        return { mark: mark2, rank: this.rankOf(mark2), before: caused ? endsOf(caused.box)[0] : Infinity };
-      });
+    placeMarks(lane, y, row2) {
       const groups = [];
-      for (const { mark: mark2, rank: rank2, x, others } of spread(ranked, this.frame, ends, this.decisions)) {
+      for (const { mark: mark2, rank: rank2, x, others } of this.placement.spotsOf(row2)) {
         const box = { left: x - MARK, right: x + MARK, top: y - MARK, bottom: y + MARK };
         const placed = { mark: mark2, lane, x, y, box, rank: rank2, others, el: this.drawMark(mark2, x, y, others) };
         if (!groups.length || !areAlike(this.marks[this.marks.length - 1], placed)) groups.push([]);
@@ -6319,7 +6416,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {Mark[]} others for which it also stands
      */
     drawMark(mark2, x, y, others) {
-      const all = [mark2, ...others].sort((a, b) => a.at - b.at);
+      const all = [mark2, ...others].sort(inOrder);
       const kind = others.every((other) => lookOf(other) === lookOf(mark2)) ? lookOf(mark2) : "mixed";
       const follows = all.every((one) => one.policy || ["arrival", "violation", "extension"].includes(one.kind));
       const isStruck = all.every((one) => one.refused || one.givenUp || one.kind === "dropped");
@@ -6511,9 +6608,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   function targetsOf(run, { marks, spans }) {
     const moves = marks.map(({ mark: mark2, others, box }) => {
       const halves = run.course.marks.filter((other) => mark2.wait && other.wait === mark2.wait);
-      const inOrder = others.length ? run.course.marks.filter((one) => one === mark2 || others.includes(one)) : [mark2];
-      const rows = [...inOrder, ...halves].map(rowOfMark);
-      return { box, rows, at: mark2.at, told: mark2.told, isMark: true, count: inOrder.length };
+      const inOrder2 = others.length ? run.course.marks.filter((one) => one === mark2 || others.includes(one)) : [mark2];
+      const rows = [...inOrder2, ...halves].map(rowOfMark);
+      return { box, rows, at: mark2.at, told: mark2.told, isMark: true, count: inOrder2.length };
     });
     const faults = spans.filter(({ span, lane }) => lane && span.kind !== "leader").map(({ span, box }) => ({ box, rows: rowsOfFault(run, span), at: span.from, seenBy: span.seenBy }));
     return [...moves, ...faults].sort((a, b) => a.at - b.at);
