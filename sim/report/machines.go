@@ -40,8 +40,8 @@ func Machines(run *Run) []Line {
 	}
 	all := len(run.Scenario.Charter.Capitals)
 	nodes := text.Count(all, "node") + only(r.Raft.Voters < all, fmt.Sprintf(" (%s)", text.Count(r.Raft.Voters, "Raft voter")))
-	say("%s, %s, %s%s in %.1f s of Raft time. At the end, %s.",
-		nodes, text.Count(r.Raft.Elections, "election"), text.Count(r.Raft.Commits, "commit"), messages, r.RaftTime.Seconds(), leader)
+	say("%s, %s%s in %.1f s of Raft time. At the end, %s.",
+		nodes, text.Count(r.Raft.Elections, "election"), messages, r.RaftTime.Seconds(), leader)
 	say("%s.", moves)
 	for _, x := range r.Waits {
 		if line := w.waited(&x); line != "" {
