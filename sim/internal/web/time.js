@@ -34,8 +34,9 @@ export function yearOf(s, run) {
   return local(s, run).getUTCFullYear();
 }
 
-/** zoneName returns " UTC+02:00", or "" for a run in UTC. */
+/** zoneName returns " UTC+02:00", or "" for a run in UTC. A live clock always has its zone, since it can differ from the reader's. */
 export function zoneName(run) {
+  if (run.live && !run.zone) return " UTC";
   const minutes = Math.abs(run.zone) / 60;
   return run.zone ? ` UTC${run.zone < 0 ? "-" : "+"}${two(Math.floor(minutes / 60))}:${two(minutes % 60)}` : "";
 }

@@ -64,7 +64,7 @@ func negotiate(t *testing.T, parley string) *browser.Tab {
 		}
 	}
 	fill := func(name, text string) {
-		browser.Eval[bool](p, fmt.Sprintf(`((input) => (input.value = %q, input.dispatchEvent(new Event("change"))))(
+		browser.Eval[bool](p, fmt.Sprintf(`((input) => (input.value = %q, input.dispatchEvent(new Event("input"))))(
 			document.querySelector('.panel input[name=%q]'))`, text, name))
 		browser.Eval[int](p, twoFrames)
 	}
@@ -74,6 +74,7 @@ func negotiate(t *testing.T, parley string) *browser.Tab {
 	for _, term := range [][2]string{{"buffer", "20 km"}, {"monitors", "drones"}} {
 		fill("New term", term[0])
 		fill("with the value", term[1])
+		click("Add")
 	}
 	click("Propose as Isle", "South", "Veto…", "monitors", "Veto as South", "North", "Crash", "Isle", "Amend…")
 	fill("term monitors", "observers")

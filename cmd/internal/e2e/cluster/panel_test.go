@@ -136,13 +136,9 @@ func TestAClickIsTheCommandThatThePageShows(t *testing.T) {
 	p.run("South", "Isolate")
 	p.awaitText(".bar .trouble", "Separated by a network partition: South.")
 	p.MustBeAccessible("a partition")
-	// If the heal is noted after the move, the page reloads at a moment that the test cannot know.
-	browser.Eval[bool](p.Tab, `navigation.onnavigate = (e) => { if (e.navigationType === "reload") e.preventDefault(); }, true`)
-	p.press("Consent")
-	p.awaitText(".commands .waiting", "parley consent")
-	p.run("Heal")
-	again := panel{browser.Open(t, browser.Eval[string](p.Tab, "location.href"), 1366, 768, false), t}
-	again.awaitText(".outcome", "Adopted")
+	p.run("Heal") // before the move, which would give up if the heal were slow
+	p.run("Consent")
+	p.awaitText(".outcome", "Adopted")
 	if browser.Eval[bool](p.Tab, `document.querySelector("img") !== null`) {
 		t.Error("the value of a term has become an element of the page")
 	}
@@ -151,10 +147,9 @@ func TestAClickIsTheCommandThatThePageShows(t *testing.T) {
 	if len(lines) != 9 {
 		t.Fatalf("the page shows %d commands, want 9: %q", len(lines), lines)
 	}
-	lines[7] += " &" // the move waits for the heal
 	t.Cleanup(func() { _ = harness.ParleyCommand(t, ".", "down", "--data", typed.Folder).Run() })
 	harness.RunParley(t, 0, "up", file, "--data", typed.Folder, "--detach")
-	script := strings.ReplaceAll(strings.Join(lines, "\n"), clicked.Folder, typed.Folder) + "\nwait $!"
+	script := strings.ReplaceAll(strings.Join(lines, "\n"), clicked.Folder, typed.Folder)
 	if out, err := exec.CommandContext(t.Context(), "sh", "-ec", script).CombinedOutput(); err != nil {
 		t.Fatalf("%s\n%v\n%s", script, err, out)
 	}
@@ -204,4 +199,26 @@ func TestTheFormOffersToReplaceAnAgreement(t *testing.T) {
 	p.fill("with the value", "narrow")
 	p.run("truce", "Propose as North")
 	m.Want(0, "consent peace --as south", "REPLACED by peace")
+}
+
+func TestThePanelAmendsAndCallsTheChosenPlan(t *testing.T) {
+	skipIfShort(t)
+	m := harness.LocalCluster{T: t, Folder: filepath.Join(t.TempDir(), "talks")}
+	p := openPanel(t, "--data", m.Folder, "--dev", "north", "south", "isle")
+	m.Want(0, "propose swap --set count=5 --as south")
+	p.awaitText(".moves", "on swap v1")
+	harness.RunParley(t, 0, "propose", "truce", "--set", "zone=ten miles\nfrom the river", "--set", "posts=few",
+		"--as", "isle", "--data", m.Folder)
+	p.press("truce", "Amend…")
+	p.fill("term posts", "many")
+	m.Want(0, "amend truce --set air=closed --as isle")
+	p.run("Continue with v2", "Amend as North")
+	m.Want(0, "plan truce --json", `ten miles\nfrom the river`, "many", "closed")
+	p.awaitText(".moves", "on truce v3")
+	m.Want(0, "cut south isle")
+	p.awaitText(".bar .trouble", "The link between South and Isle is cut.")
+	m.Want(0, "heal")
+	p.Await(`document.querySelector(".bar .trouble").hidden`)
+	p.run("Call the vote")
+	p.awaitText(".commands code", "parley call truce --version 3 --as north")
 }

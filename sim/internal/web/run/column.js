@@ -15,7 +15,7 @@ import { Timeline } from "./timeline.js";
 /** @typedef {import("./types.js").Plan} Plan */
 /** @typedef {import("./types.js").Run} Run */
 /** @typedef {import("./view.js").Place} Place */
-/** @typedef {{el: HTMLElement, show: (t: number, answers: import("./answers.js").Answers) => void}} Notice */
+/** @typedef {{el: HTMLElement, show: (run: Run, t: number, answers: import("./answers.js").Answers) => void}} Notice */
 /**
  * @typedef {object} Hooks
  * @property {(step: number) => void} seek goes to a step of the run
@@ -50,7 +50,7 @@ export class Column {
     this.timeline = new Timeline(run, { explain: speak, seek: (to) => this.seekTo(to), choose, ondraw, details, hint, help });
     /** @type {any} */
     this.machines = run.political ? undefined : new Machines(seek, details);
-    this.notice = this.machines && hooks.noticeOf?.(run);
+    this.notice = this.machines && hooks.noticeOf?.();
     this.story = new Story(hooks.goTo);
     this.inForce = new InForce();
     this.why = h("section.reasons");
@@ -162,7 +162,7 @@ export class Column {
     this.step = place.at[run.place];
     this.showExpected(isLast);
     this.head.show(plan, plans);
-    this.notice?.show(moment.t, this.timeline.answers);
+    this.notice?.show(run, moment.t, this.timeline.answers);
     this.story.show(i);
     this.machines?.show(place.at[run.place]);
     const exact = this.machines?.moment ?? moment;

@@ -20,7 +20,7 @@ import { Column } from "./column.js";
  * @typedef {object} Options
  * @property {(geometry?: import("./drawing.js").Geometry) => void} [ondraw] the timeline was drawn, or gave way to the messages
  * @property {(item: number) => void} [onshow] another moment is shown: an item of the first run's timeline, or 0 for the end
- * @property {(run: Run) => import("./column.js").Notice} [noticeOf] returns what stands above the result
+ * @property {() => import("./column.js").Notice} [noticeOf] returns what stands above the result
  * @property {string} [hint] replaces the hint under the timeline
  * @property {string[]} [help] more instructions for the Help dialog
  * @property {boolean} [noMachines] leaves out everything about nodes

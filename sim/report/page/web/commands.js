@@ -1,6 +1,7 @@
 // Runs the commands of the control panel on the server, and lists them with their output, the newest first.
 
 import { h, put } from "../../../internal/web/dom.js";
+import { update } from "./update.js";
 
 /** @typedef {{verb: string, subject?: string, flags?: string[][]}} Command */
 /**
@@ -14,6 +15,7 @@ import { h, put } from "../../../internal/web/dom.js";
 
 const KEPT = 100; // commands
 const MOST_WAITING = 3; // a browser opens six connections to a server, and the stream and the repairs need some
+const DEEPEST_INDENT = 28; // characters; a wider table scrolls instead of wrapping
 const REPAIRS = ["heal", "restart"];
 const TOO_MANY = `${MOST_WAITING} commands are still running. Wait for one to end, or heal or restart a node.`;
 const LOST = 'The result is unknown, because the connection ended. To see the recorded moves, run "parley record".';
@@ -23,8 +25,25 @@ const LOST = 'The result is unknown, because the connection ended. To see the re
  * @param {string} line
  */
 export function commandLine(line) {
-  const parts = line.split(/ (?=--)/).map((part) => h("span", { dir: "ltr" }, part)); // dir keeps out invisible marks
+  const spec = (/** @type {string} */ part) => (/^--data[ =]/.test(part) ? "span.data-flag" : "span");
+  const parts = line.split(/ (?=--)/).map((part) => h(spec(part), { dir: "ltr" }, part)); // dir keeps out invisible marks
   return h("code", {}, parts.map((part, i) => [i > 0 && " ", part]));
+}
+
+/**
+ * outputLines returns an element for each line. A row of a table wraps within its last column.
+ * @param {string} output
+ */
+function outputLines(output) {
+  const lines = output.trimEnd().split(/^/m);
+  const columns = lines.map((line) => [...line.matchAll(/ {2,}/g)].map((gap) => gap.index + gap[0].length));
+  return lines.map((line, i) => {
+    const isShared = (/** @type {number} */ start) => columns.some((other, j) => j !== i && other.includes(start));
+    const indent = columns[i].findLast(isShared) ?? 0;
+    const el = h(indent > DEEPEST_INDENT ? "span.unwrapped" : "span", {}, line);
+    el.style.setProperty("--indent", `${indent}ch`);
+    return el;
+  });
 }
 
 export class Commands {
@@ -89,13 +108,13 @@ export class Commands {
   }
 
   /**
-   * add folds the commands that have ended, and puts a new one above them.
+   * add folds the commands that have succeeded, and puts a new one above them.
    * @param {Entry} entry
    */
   add(entry) {
     for (const [older, item] of this.items) {
       if (!older.isOver) continue;
-      item.open = false;
+      if (older.status === 0) item.open = false;
       if (this.items.size < KEPT) continue;
       item.remove();
       this.items.delete(older);
@@ -115,8 +134,8 @@ export class Commands {
     const title = line ? commandLine(line) : h("b", {}, isOver ? `Could not ${verb}` : `Starting to ${verb}`);
     item.classList.toggle("waiting", !isOver);
     item.classList.toggle("failed", Boolean(isOver) && status !== 0);
-    put(item.firstElementChild, title, status > 0 && h("span.sub", {}, `exit status ${status}`));
-    put(item.lastElementChild, output.trim());
+    update(item.firstElementChild, title, status > 0 && h("span.sub", {}, `exit status ${status}`));
+    put(item.lastElementChild, outputLines(output));
   }
 }
 

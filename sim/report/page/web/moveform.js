@@ -1,12 +1,11 @@
 // The form of a move that needs more than a click: a proposal, an amendment, an objection or a veto.
+// Each key goes into the draft at once. Both the fields and the command are made from that draft.
 
-import { buttons, field, row, toggles } from "../../../internal/web/controls.js";
+import { buttons, row, select } from "../../../internal/web/controls.js";
 import { h } from "../../../internal/web/dom.js";
 import { textOf } from "../../../internal/web/run/texts.js";
-import { TermSheet } from "../../../internal/web/termsheet.js";
 
 /** @import {Run} from "../../../internal/web/run/types.js" */
-/** @import {Setting} from "../../../internal/web/termsheet.js" */
 /** @import {Command} from "./commands.js" */
 /**
  * @typedef {object} Choices what the scenario offers; only the control address serves them
@@ -18,11 +17,14 @@ import { TermSheet } from "../../../internal/web/termsheet.js";
  * @property {string} verb
  * @property {string} plan
  * @property {number} [version] the one that was shown when the form opened
- * @property {[string, string][]} [set] the terms that the user has changed, with their values
- * @property {string[]} [dropped]
+ * @property {string[][]} [given] the id, the name and the value of each term of that version
+ * @property {[string, string][]} [edits] the terms that the user has edited, with the text of their fields
+ * @property {string} [newTerm]
+ * @property {string} [newValue]
  * @property {string[]} [citing]
  * @property {string[]} [replaces] the agreements that a proposal replaces
  */
+/** @typedef {{id: string, name: string, given: string, text: string, values: string[]}} Term given is "" if it is new */
 
 /** @type {Record<string, {label: string, does: string}>} */
 const WORDS = {
@@ -32,139 +34,233 @@ const WORDS = {
   veto: { label: "Veto", does: "vetoes" },
 };
 
+const MOST_BUTTONS = 5; // a term with more values gets a list
+
 /**
- * @param {Draft} draft
- * @param {string} capital
- * @returns {Command}
+ * versionOf returns the part of a draft that says which text it answers.
+ * @param {Run} run
+ * @param {{plan: string, version: number}} which
  */
-export function commandOf({ verb, plan, version, set = [], dropped = [], citing = [], replaces = [] }, capital) {
-  const flags = [
-    ...set.map(([term, value]) => ["set", `${term}=${value}`]),
-    ...dropped.map((term) => ["drop", term]),
-    ...citing.map((term) => ["citing", term]),
-    ...replaces.map((id) => ["replaces", id]),
-  ];
-  if (version) flags.push(["version", String(version)]);
-  return { verb, subject: plan, flags: [...flags, ["as", capital]] };
+export function versionOf(run, { plan, version }) {
+  return { plan, version, given: textOf(run, { plan, version })?.terms ?? [] };
 }
 
 export class MoveForm {
   /**
    * @param {Draft} draft
-   * @param {Run} run
    * @param {Choices} choices
    * @param {() => void} onchange
    */
-  constructor(draft, run, choices, onchange) {
-    /** @type {Draft} */
-    this.draft = { set: [], dropped: [], citing: [], replaces: [], ...draft };
-    this.run = run;
+  constructor(draft, choices, onchange) {
+    /** @type {Draft} each change replaces it */
+    this.draft = { edits: [], newTerm: "", newValue: "", citing: [], replaces: [], ...draft };
     this.choices = choices;
     this.onchange = onchange;
-    this.sheet = new TermSheet((setting) => this.setTerm(setting), true);
   }
 
   get label() {
     return WORDS[this.draft.verb].label;
   }
 
+  /** scenarioPlan is the plan of the scenario that a proposal names. As in a command, an id must match exactly. */
+  get scenarioPlan() {
+    if (this.draft.verb !== "propose") return undefined;
+    const { plans } = this.choices;
+    const name = this.draft.plan.trim();
+    const exact = plans.find(({ id }) => id === name);
+    if (exact || name === folded(name)) return exact;
+    return plans.find(({ id, title }) => [id, title].map(folded).includes(folded(name)));
+  }
+
+  /** @returns {Term[]} */
+  get terms() {
+    const planned = Object.entries(this.scenarioPlan?.terms ?? {}).map(([id, value]) => [id, id, value]);
+    const before = new Map((this.draft.given ?? planned).map(([id, name, given]) => [id, { name, given }]));
+    const declared = new Map(Object.entries(this.choices.values));
+    const edits = new Map(this.draft.edits);
+    return [...new Set([...before.keys(), ...declared.keys(), ...edits.keys()])].map((id) => {
+      const { name, given } = before.get(id) ?? { name: id, given: "" };
+      return { id, name, given, text: edits.get(id) ?? given, values: declared.get(id) ?? [] };
+    });
+  }
+
+  /** added is what the fields of a new term hold, with the listed term of that name, if there is one. */
+  get added() {
+    const name = this.draft.newTerm.trim();
+    const listed = this.terms.find((term) => [term.id, term.name].map(folded).includes(folded(name)));
+    return { id: listed?.id ?? name, value: this.draft.newValue.trim(), listed };
+  }
+
   /** problem says what keeps the form from being sent, or is "". */
   get problem() {
-    const { term, value } = this.sheet.added;
-    if (!this.draft.plan) return "Give the plan a name.";
-    return term || value ? "Give the new term both a name and a value, or empty both fields." : "";
+    const { added, terms } = this;
+    if (!this.draft.plan.trim()) return "Give the plan a name.";
+    if (Boolean(added.id) !== Boolean(added.value)) return "Give the new term both a name and a value, or empty both fields.";
+    if (added.listed?.text) return `The form has two values for ${added.listed.name}. Click Add to use the new one.`;
+    const ids = [added, ...terms.filter(isSet)].map(({ id }) => id);
+    if (ids.some((id) => id.includes("="))) return 'The name of a term cannot contain "=". Use another name.';
+    const missing = this.scenarioPlan && terms.find(isDropped);
+    return missing ? `This plan of the scenario includes ${missing.name}. Give it a value, or rename the plan.` : "";
   }
 
   /**
-   * given returns the terms before the user's changes: those of the version, or of the scenario's plan.
-   * @returns {string[][]} the id, the name and the value of each
+   * @param {string} capital
+   * @returns {Command}
    */
-  given() {
-    const { verb, plan } = this.draft;
-    if (verb !== "propose") return textOf(this.run, this.draft)?.terms ?? [];
-    const terms = this.choices.plans.find(({ id }) => id === plan)?.terms ?? {};
-    return Object.entries(terms).map(([id, value]) => [id, id, value]);
+  command(capital) {
+    const { verb, plan, version, citing, replaces } = this.draft;
+    const { terms, scenarioPlan } = this;
+    const flags = [
+      ...terms.filter(isSet).map(({ id, text }) => ["set", `${id}=${text.trim()}`]),
+      ...terms.filter(isDropped).map(({ id }) => ["drop", id]),
+      ...terms.filter(({ id, given }) => given && citing.includes(id)).map(({ id }) => ["citing", id]),
+    ];
+    if (!scenarioPlan?.replaces) flags.push(...replaces.map((id) => ["replaces", id]));
+    if (version) flags.push(["version", String(version)]);
+    return { verb, subject: scenarioPlan?.id ?? plan.trim(), flags: [...flags, ["as", capital]] };
   }
 
   /** @param {Partial<Draft>} changes */
   change(changes) {
-    Object.assign(this.draft, changes);
-    setTimeout(this.onchange); // after the focus has moved on
-  }
-
-  /** @param {string} plan */
-  setPlan(plan) {
-    this.sheet.shown.clear();
-    this.change(this.givenReplaces(plan).length > 0 ? { plan, replaces: [] } : { plan });
+    this.draft = { ...this.draft, ...changes };
+    this.onchange();
   }
 
   /**
-   * givenReplaces returns the agreements that a plan of the scenario replaces.
-   * @param {string} plan
+   * @param {string} id
+   * @param {string} text
    */
-  givenReplaces(plan) {
-    return this.choices.plans.find(({ id }) => id === plan)?.replaces ?? [];
+  edit(id, text) {
+    const edits = new Map(this.draft.edits).set(id, text);
+    const isAsGiven = text && this.terms.some((term) => term.id === id && term.given === text);
+    if (isAsGiven) edits.delete(id);
+    this.change({ edits: [...edits] });
   }
 
-  /** @param {Setting} setting */
-  setTerm({ term, value, drop }) {
-    const before = this.given().find(([id]) => id === term)?.[2];
-    const set = this.draft.set.filter(([id]) => id !== term);
-    const dropped = this.draft.dropped.filter((id) => id !== term);
-    if (value && value !== before) set.push([term, value]);
-    if (drop && before !== undefined) dropped.push(term);
-    this.sheet.written();
-    this.change({ set, dropped });
+  /** addTerm moves a complete new term into the list. */
+  addTerm() {
+    const { id, value } = this.added;
+    if (!id || !value) return;
+    this.edit(id, value);
+    this.change({ newTerm: "", newValue: "" });
   }
 
-  /** @param {string} name that of the capital */
-  rows(name) {
+  /** @param {string} id */
+  dropOrKeep(id) {
+    const term = this.terms.find((one) => one.id === id);
+    this.edit(id, isDropped(term) ? term.given : "");
+  }
+
+  /**
+   * @param {Run} run
+   * @param {string} name that of the capital
+   */
+  rows(run, name) {
     const { verb, plan, version } = this.draft;
     const heading = h("h2", {}, `${name} ${WORDS[verb].does} `, version ? `${plan} v${version}` : "a plan");
-    if (verb === "propose") return [heading, this.planRows(), this.termRows(), this.replacesRow()];
+    if (verb === "propose") return [heading, this.planRows(run), this.termRows(), this.replacesRow(run)];
     return [heading, verb === "amend" ? this.termRows() : this.citingRow()];
   }
 
-  planRows() {
-    const { plan } = this.draft;
-    const choose = (/** @type {string} */ id) => this.setPlan(id);
-    const unused = this.choices.plans.filter(({ id }) => !this.run.plans.has(id));
+  /** @param {Run} run */
+  planRows(run) {
+    const choose = (/** @type {string} */ plan) => this.change({ plan });
+    const unused = this.choices.plans.filter(({ id }) => !run.plans.has(id));
     const offers = unused.map(({ id, title }) => ({ id, name: title || id }));
-    return [
-      h("div.name-of-plan", {}, row(field("Name", plan, choose, "such as truce"))),
-      offers.length > 0 && row("From the scenario:", buttons("plan", offers, [plan], choose)),
-    ];
+    return h("div.name-of-plan", {},
+      row(field("Name", this.draft.plan, choose, { placeholder: "such as truce" })),
+      offers.length > 0 && row("From the scenario:", buttons("plan", offers, [this.scenarioPlan?.id], choose)));
   }
 
   termRows() {
-    const { verb, set, dropped } = this.draft;
-    const given = this.given();
-    const declared = new Map(Object.entries(this.choices.values));
-    const names = new Map(given.map(([id, name]) => [id, name]));
-    const ids = new Set([...names.keys(), ...declared.keys(), ...set.map(([id]) => id)]);
-    const terms = [...ids].map((id) => {
-      const values = (declared.get(id) ?? []).map((value) => ({ id: value, name: value }));
-      const isGiven = names.has(id);
-      return { id, name: names.get(id) ?? id, values, isAbsent: !isGiven, isFixed: isGiven && verb === "propose" };
-    });
-    const kept = given.filter(([id]) => !dropped.includes(id)).map(([id, , value]) => [id, value]);
-    return this.sheet.rows({ terms }, { verb, dropped, set: Object.fromEntries([...kept, ...set]) });
+    const { newTerm, newValue } = this.draft;
+    const onkeydown = (/** @type {KeyboardEvent} */ e) => e.key === "Enter" && !e.isComposing && this.addTerm();
+    return [
+      h("div.term-sheet", {}, this.terms.map((term) => this.termRow(term))),
+      h("p.opts.new-term", { onkeydown },
+        field("New term", newTerm, (text) => this.change({ newTerm: text }), { placeholder: "name" }),
+        field("with the value", newValue, (text) => this.change({ newValue: text }), { placeholder: "in your own words" }),
+        h("button.btn", { type: "button", name: "add", onclick: () => this.addTerm() }, "Add")),
+    ];
   }
 
-  replacesRow() {
-    const { plan, replaces } = this.draft;
-    const given = this.givenReplaces(plan);
-    if (given.length > 0) return row(`Replaces: ${given.join(", ")}`);
-    const inForce = this.run.course.spans.filter((span) => span.kind === "in-force" && span.open);
-    const ids = new Set([...inForce.map((span) => span.plan), ...replaces]);
-    const offers = [...ids].map((id) => ({ id, name: id }));
-    const choose = (/** @type {string[]} */ chosen) => this.change({ replaces: chosen });
-    return offers.length > 0 && row("Replaces:", toggles(offers, replaces, choose, "replaces"));
+  /** @param {Term} term */
+  termRow(term) {
+    const { id, name, given, text, values } = term;
+    const edit = (/** @type {string} */ value) => this.edit(id, value);
+    const ifEmptied = this.scenarioPlan ? "needs a value" : "dropped";
+    const placeholder = given ? ifEmptied : "not included";
+    const hasLines = [given, text, ...values].some((value) => /[\r\n]/.test(value));
+    const word = isDropped(term) ? "Keep" : "Drop";
+    // The second half of a double click on Amend lands here.
+    const onclick = (/** @type {MouseEvent} */ e) => e.detail < 2 && this.dropOrKeep(id);
+    const drop = h("button.btn", { type: "button", name: `drop ${id}`, "aria-label": `${word} ${name}`, onclick }, word);
+    const isRequired = given && this.scenarioPlan;
+    drop.classList.toggle("unused", !isDropped(term) && Boolean(isRequired || !text));
+    const options = values.map((value) => ({ id: value, name: value }));
+    const offers = options.length > MOST_BUTTONS
+      ? select(`Values of ${name}`, [{ id: "", name: "Choose a value" }, ...options], text, edit)
+      : buttons(`value ${id}`, options, [text], edit);
+    const input = field(name, text, edit, { name: `term ${id}`, placeholder, hasLines });
+    return h("p.opts", { "data-key": id }, input, drop, offers);
+  }
+
+  /** @param {Run} run */
+  replacesRow(run) {
+    const given = this.scenarioPlan?.replaces;
+    if (given) return row(`Replaces: ${given.join(", ")}`);
+    const inForce = run.course.spans.filter((span) => span.kind === "in-force" && span.open);
+    const ids = new Set([...inForce.map((span) => span.plan), ...this.draft.replaces]);
+    const offers = [...ids].sort().map((id) => ({ id, name: id }));
+    return offers.length > 0 && row("Replaces:", this.toggles("replaces", offers));
   }
 
   citingRow() {
-    const terms = this.given().map(([id, name]) => ({ id, name }));
-    const choose = (/** @type {string[]} */ citing) => this.change({ citing });
-    return terms.length > 0 && row("citing", toggles(terms, this.draft.citing, choose, "citing"));
+    const terms = this.terms.filter(({ given }) => given);
+    return terms.length > 0 && row("citing", this.toggles("citing", terms));
   }
+
+  /**
+   * @param {"citing" | "replaces"} list
+   * @param {{id: string, name: string}[]} options
+   */
+  toggles(list, options) {
+    return buttons(list, options, this.draft[list], (id) => {
+      const ids = this.draft[list];
+      this.change({ [list]: ids.includes(id) ? ids.filter((other) => other !== id) : [...ids, id] });
+    });
+  }
+}
+
+/** @param {Term} term */
+function isSet({ given, text }) {
+  return text.trim() !== "" && text.trim() !== given.trim();
+}
+
+/** @param {Term} term */
+function isDropped({ given, text }) {
+  return text.trim() === "" && given.trim() !== "";
+}
+
+/**
+ * folded removes the differences between two spellings of a name.
+ * @param {string} name
+ */
+function folded(name) {
+  return name.normalize().toLowerCase().replace(/[\s_]+/g, "-");
+}
+
+/**
+ * field returns a labelled field that reports each change of its text at once.
+ * @param {string} label
+ * @param {string} text
+ * @param {(text: string) => void} onedit
+ * @param {{placeholder: string, name?: string, hasLines?: boolean}} options
+ */
+function field(label, text, onedit, { placeholder, name = label, hasLines }) {
+  const plain = { autocomplete: "off", autocapitalize: "off", spellcheck: "false" };
+  const input = h(hasLines ? "textarea" : "input", { name, placeholder, ...plain });
+  input.value = text;
+  input.addEventListener("input", () => onedit(input.value));
+  return h("label", {}, `${label} `, input);
 }

@@ -2,8 +2,10 @@
 
 import { count, h, setText } from "../../../internal/web/dom.js";
 import { DOWN } from "../../../internal/web/model.js";
-import { clock } from "../../../internal/web/time.js";
+import { clock, zoneName } from "../../../internal/web/time.js";
+import { Stream } from "./stream.js";
 
+/** @import {Film} from "../../../internal/web/run/types.js" */
 /** @import {RunView} from "../../../internal/web/run/view.js" */
 /** @typedef {"now" | "past" | "stopped" | "gone"} State gone: the page's server does not respond */
 
@@ -13,44 +15,45 @@ export class Presence {
   /**
    * @param {string} address that of the stream
    * @param {RunView} view
+   * @param {boolean} hasControls
    */
-  constructor(address, view) {
+  constructor(address, view, hasControls) {
     this.view = view;
     /** @type {State} */
     this.state = "now";
     this.isConnected = true;
-    this.isStale = false; // the server sends nothing more until the page is loaded again
-    this.holdsReload = () => false;
+    this.isUpdating = false;
     this.onchange = () => {};
     this.name = h("b", { role: "status" });
     this.detail = h("span");
     this.back = h("button.btn.back", { type: "button", hidden: true, onclick: () => this.toNow() }, "Back to now");
     this.el = h("div.presence", {}, h("span.live-state", {}, this.name, " ", this.detail), this.back);
-    this.follow(address);
+    this.stream = new Stream(address, hasControls, {
+      onconnection: (isConnected) => this.setConnected(isConnected),
+      onparts: (parts, film) => (film ? this.replace(film, parts) : view.append(parts)),
+    });
     document.addEventListener("keydown", (e) => this.key(e), { capture: true }); // the details pane stops an Escape
   }
 
-  /** @param {string} address */
-  follow(address) {
-    const source = new EventSource(address);
-    source.addEventListener("open", () => this.setConnected(true));
-    source.addEventListener("error", () => this.setConnected(false));
-    source.addEventListener("more", (e) => this.view.append(JSON.parse(e.data)));
-    source.addEventListener("reload", () => {
-      this.isStale = true;
-      this.show();
-      this.reloadIfDue();
-    });
-    window.addEventListener("pagehide", () => source.close());
-    window.addEventListener("pageshow", (e) => e.persisted && location.reload()); // its stream is closed
-  }
-
-  reloadIfDue() {
-    if (this.isStale && this.isConnected && !this.holdsReload()) location.reload();
+  /**
+   * replace shows a history that the server has rebuilt, and stays at the moment.
+   * @param {Film} film
+   * @param {object[]} parts
+   */
+  replace(film, parts) {
+    const { view } = this;
+    const moment = this.state === "past" ? location.hash.slice(1) : "";
+    this.isUpdating = true; // the panel must not see the film without its parts
+    view.setFilm(film);
+    view.append(parts);
+    view.open(moment);
+    this.isUpdating = false;
+    this.show();
   }
 
   /** @param {boolean} isConnected */
   setConnected(isConnected) {
+    if (isConnected === this.isConnected) return;
     const { player } = this.view;
     this.isConnected = isConnected;
     player.nameOfEnd = isConnected ? "now" : "last seen";
@@ -81,13 +84,14 @@ export class Presence {
 
   detailOfState() {
     const { player, run } = this.view;
-    if (this.state === "gone") return `or no longer reachable. Nothing after ${clock(run.end, run)} is shown.`;
+    if (this.state === "gone") return `or no longer reachable. Nothing after ${clock(run.end, run)}${zoneName(run)} is shown.`;
     if (this.state !== "past") return "";
     const later = player.last - player.place - 1;
     return `${player.places[player.place].hour} · ${later ? count(later, "later event") : "no later events"}`;
   }
 
   show() {
+    if (this.isUpdating) return;
     this.state = this.currentState();
     document.body.dataset.live = this.state;
     setText(this.name, NAMES[this.state]);

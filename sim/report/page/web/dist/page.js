@@ -907,6 +907,7 @@
     return local(s2, run).getUTCFullYear();
   }
   function zoneName(run) {
+    if (run.live && !run.zone) return " UTC";
     const minutes = Math.abs(run.zone) / 60;
     return run.zone ? ` UTC${run.zone < 0 ? "-" : "+"}${two(Math.floor(minutes / 60))}:${two(minutes % 60)}` : "";
   }
@@ -6844,7 +6845,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const details = this.details = new Details(run);
       this.timeline = new Timeline(run, { explain: speak, seek: (to2) => this.seekTo(to2), choose, ondraw, details, hint, help });
       this.machines = run.political ? void 0 : new Machines(seek, details);
-      this.notice = this.machines && hooks.noticeOf?.(run);
+      this.notice = this.machines && hooks.noticeOf?.();
       this.story = new Story(hooks.goTo);
       this.inForce = new InForce();
       this.why = h("section.reasons");
@@ -6963,7 +6964,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.step = place2.at[run.place];
       this.showExpected(isLast);
       this.head.show(plan, plans);
-      this.notice?.show(moment.t, this.timeline.answers);
+      this.notice?.show(run, moment.t, this.timeline.answers);
       this.story.show(i);
       this.machines?.show(place2.at[run.place]);
       const exact = this.machines?.moment ?? moment;
@@ -7271,16 +7272,15 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   }
 
   // sim/report/page/web/live.js
+  var MOST_LINKS = 2;
   var Trouble = class {
-    /** @param {import("../../../internal/web/model.js").Run} run */
-    constructor(run) {
-      this.run = run;
+    constructor() {
       this.el = h("p.notice.trouble", { role: "status", hidden: true });
     }
-    /** @param {number} t Raft time
+    /** @param {import("../../../internal/web/model.js").Run} run
+        @param {number} t Raft time
         @param {import("../../../internal/web/run/answers.js").Answers} answers */
-    show(t12, answers) {
-      const { run } = this;
+    show(run, t12, answers) {
       const reach = run.reach.at(t12);
       const cutOff = new Set(reach?.cut_off);
       const down = run.capitals.filter((_, c) => reach && run.role[c].at(t12)[0] === DOWN);
@@ -7288,6 +7288,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const names = (list) => list.map((c) => c.name).join(", ");
       const sentences = [];
       if (apart.length) sentences.push(`Separated by a network partition: ${names(apart)}.`);
+      const links = cutLinks(run, t12, apart);
+      if (links.length > MOST_LINKS) sentences.push(`${links.length} links are cut.`);
+      else sentences.push(...links.map((ends) => `The link between ${ends} is cut.`));
       if (down.length === 1) sentences.push(`${down[0].name}'s node is down.`);
       if (down.length > 1) sentences.push(`These nodes are down: ${and(down.map((c) => c.name))}.`);
       const unwritten = run.capitals.filter((_, c) => reach?.disk_error?.includes(c));
@@ -7309,6 +7312,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       ]);
     }
   };
+  function cutLinks(run, t12, apart) {
+    const pairs = run.linesAt(t12).filter(({ cut }) => cut).map(({ from, to: to2 }) => [Math.min(from, to2), Math.max(from, to2)]);
+    const unexplained = pairs.filter((pair) => !pair.some((c) => apart.includes(run.capitals[c])));
+    return [...new Set(unexplained.map((pair) => and(pair.map((c) => run.name(c)))))];
+  }
 
   // sim/internal/web/controls.js
   function row(...parts) {
@@ -7321,10 +7329,6 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       return h(isPressed ? "button.opt.now" : "button.opt", props, name);
     });
   }
-  function toggles(options, pressed, choose, group = "capital") {
-    const toggled = (id) => pressed.includes(id) ? pressed.filter((one) => one !== id) : [...pressed, id];
-    return buttons(group, options, pressed, (id) => choose(toggled(id)));
-  }
   function select(name, options, chosen, choose) {
     const el = h(
       "select",
@@ -7333,149 +7337,65 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     );
     return el;
   }
-  function field(name, value, enter, placeholder = "") {
-    return h("label", {}, `${name} `, textInput(name, value, enter, placeholder));
-  }
-  function textInput(name, value, enter, placeholder) {
-    const submit = () => {
-      if (!enter || input.value === input.defaultValue) return;
-      input.defaultValue = input.value;
-      enter(input.value.trim());
-    };
-    const onkeydown = (e) => e.key === "Enter" && submit();
-    const size = Math.max(value.length, placeholder.length, 7);
-    const plain = { autocomplete: "off", autocapitalize: "off", spellcheck: "false" };
-    const input = h("input", { name, value, size, placeholder, disabled: !enter, ...plain, onkeydown, onblur: submit, onchange: submit });
-    return input;
-  }
 
-  // sim/internal/web/stepform.js
-  var StepForm = class {
-    /** @param {Hooks} hooks */
-    constructor(hooks) {
-      this.hooks = hooks;
-      this.subject = void 0;
-      this.opener = null;
-      this.redraw = () => {
-      };
-      this.isPressed = false;
-      this.body = h("div");
-      this.message = h("p.why-not", { role: "status" });
-      const onkeydown = (e) => this.key(e);
-      const onpointerdown = (e) => this.press(e);
-      this.el = h("div.step-form", { role: "group", tabindex: -1, hidden: true, onkeydown, onpointerdown }, this.body, this.message);
+  // sim/report/page/web/update.js
+  function update(el, ...children) {
+    updateChildren(el, h("div", {}, children));
+  }
+  function keyOf(node) {
+    if (!(node instanceof Element)) return node.nodeName;
+    return `${node.nodeName} ${node.getAttribute("data-key") ?? node.getAttribute("name") ?? node.className}`;
+  }
+  function updateChildren(el, model) {
+    const unused = [...el.childNodes];
+    const children = [...model.childNodes].map((child) => {
+      const i = unused.findIndex((old) => keyOf(old) === keyOf(child));
+      if (i < 0) return child;
+      const [kept] = unused.splice(i, 1);
+      updateNode(kept, child);
+      return kept;
+    });
+    for (const old of unused) old.remove();
+    children.forEach((child, i) => {
+      if (el.childNodes[i] !== child) el.insertBefore(child, el.childNodes[i] ?? null);
+    });
+  }
+  function updateNode(node, model) {
+    if (node.nodeValue !== model.nodeValue) node.nodeValue = model.nodeValue;
+    if (!(node instanceof Element && model instanceof Element)) return;
+    for (const name of node.getAttributeNames()) {
+      if (!model.hasAttribute(name)) node.removeAttribute(name);
     }
-    /**
-     * key lets Delete remove the step after a click on it, as on its grip.
-     * @param {KeyboardEvent} e
-     */
-    key(e) {
-      const isDelete = e.key === "Delete" || e.key === "Backspace";
-      const step = this.subject?.step;
-      if (isDelete && e.target === this.el && step !== void 0) this.hooks.commit({ do: "remove", step });
+    for (const { name, value: value2 } of model.attributes) {
+      if (node.getAttribute(name) !== value2) node.setAttribute(name, value2);
     }
-    /**
-     * press keeps a button until it is released. If it were drawn again meanwhile, the click would be lost.
-     * @param {PointerEvent} e
-     */
-    press(e) {
-      if (!(e.target instanceof HTMLButtonElement)) return;
-      this.isPressed = true;
-      const pressing = new AbortController();
-      const release = () => {
-        pressing.abort();
-        this.isPressed = false;
-        this.redraw();
-      };
-      for (const type of ["click", "pointercancel", "keydown"]) addEventListener(type, release, { signal: pressing.signal });
-    }
-    get isOpen() {
-      return Boolean(this.subject);
-    }
-    /** @param {Subject} subject */
-    open(subject) {
-      this.subject = subject;
-      this.opener = /** @type {HTMLElement} */
-      document.activeElement;
-      this.el.setAttribute("aria-label", subject.name);
-      this.el.hidden = false;
-      put(this.body);
-      this.say("");
-      this.el.focus({ preventScroll: true });
-    }
-    /** close says whether it was open. */
-    close() {
-      if (!this.isOpen) return false;
-      const hasFocus = this.el.closest(".panel")?.contains(document.activeElement);
-      this.hooks.onclose(hasFocus ? this.opener : null);
-      this.subject = void 0;
-      this.el.hidden = true;
-      return true;
-    }
-    /** cancel closes the form, and forgets what is being typed. */
-    cancel() {
-      this.takeTyped();
-      return this.close();
-    }
-    /** takeTyped returns what is being typed, and takes it out, so that it does not count when its field goes. */
-    takeTyped() {
-      const input = document.activeElement;
-      const isTyped = input instanceof HTMLInputElement && this.el.contains(input) && input.value !== input.defaultValue;
-      if (!isTyped) return void 0;
-      const typed = input.value;
-      input.value = input.defaultValue;
-      return typed;
-    }
-    /**
-     * @param {string} words
-     * @param {boolean} [isError]
-     */
-    say(words, isError = false) {
-      this.message.classList.toggle("sub", !isError);
-      setText(this.message, words);
-      if (isError) this.message.scrollIntoView({ block: "nearest" });
-    }
-    /** @param {number} line */
-    lineLink(line2) {
-      return h("button.link", { type: "button", name: "line", onclick: () => this.hooks.showLine(line2) }, `Line ${line2}`);
-    }
-    /**
-     * @param {Played} played
-     * @param {Run} run
-     */
-    show(played, run) {
-      this.redraw = () => this.show(played, run);
-      if (!this.subject || this.isPressed) return;
-      const rows = this.subject.rows(played, run);
-      if (!rows) {
-        this.cancel();
-        return;
-      }
-      const focused = this.body.contains(document.activeElement) && document.activeElement?.getAttribute("name");
-      const typed = this.takeTyped();
-      const scrolled = this.body.querySelector(".term-sheet")?.scrollTop ?? 0;
-      const hadSheet = Boolean(this.body.querySelector(".term-sheet"));
-      put(this.body, rows);
-      if (!hadSheet && this.body.querySelector(".term-sheet")) this.el.scrollIntoView({ block: "nearest" });
-      this.body.querySelector(".term-sheet")?.scrollTo(0, scrolled);
-      if (!focused) return;
-      const successor = this.body.querySelector(`[name="${CSS.escape(focused)}"]:enabled`);
-      (successor ?? this.el).focus({ preventScroll: true });
-      if (!(successor instanceof HTMLInputElement)) return;
-      if (typed === void 0) successor.select();
-      else successor.value = typed;
-    }
-  };
+    const value = "value" in model && model.value;
+    updateChildren(node, model);
+    if ("value" in node && node.value !== value) node.value = value;
+  }
 
   // sim/report/page/web/commands.js
   var KEPT = 100;
   var MOST_WAITING = 3;
+  var DEEPEST_INDENT = 28;
   var REPAIRS = ["heal", "restart"];
   var TOO_MANY = `${MOST_WAITING} commands are still running. Wait for one to end, or heal or restart a node.`;
   var LOST2 = 'The result is unknown, because the connection ended. To see the recorded moves, run "parley record".';
   function commandLine(line2) {
-    const parts = line2.split(/ (?=--)/).map((part) => h("span", { dir: "ltr" }, part));
+    const spec = (part) => /^--data[ =]/.test(part) ? "span.data-flag" : "span";
+    const parts = line2.split(/ (?=--)/).map((part) => h(spec(part), { dir: "ltr" }, part));
     return h("code", {}, parts.map((part, i) => [i > 0 && " ", part]));
+  }
+  function outputLines(output) {
+    const lines = output.trimEnd().split(/^/m);
+    const columns = lines.map((line2) => [...line2.matchAll(/ {2,}/g)].map((gap) => gap.index + gap[0].length));
+    return lines.map((line2, i) => {
+      const isShared = (start) => columns.some((other, j) => j !== i && other.includes(start));
+      const indent = columns[i].findLast(isShared) ?? 0;
+      const el = h(indent > DEEPEST_INDENT ? "span.unwrapped" : "span", {}, line2);
+      el.style.setProperty("--indent", `${indent}ch`);
+      return el;
+    });
   }
   var Commands = class {
     /**
@@ -7532,13 +7452,13 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       return result;
     }
     /**
-     * add folds the commands that have ended, and puts a new one above them.
+     * add folds the commands that have succeeded, and puts a new one above them.
      * @param {Entry} entry
      */
     add(entry) {
       for (const [older, item2] of this.items) {
         if (!older.isOver) continue;
-        item2.open = false;
+        if (older.status === 0) item2.open = false;
         if (this.items.size < KEPT) continue;
         item2.remove();
         this.items.delete(older);
@@ -7557,8 +7477,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const title = line2 ? commandLine(line2) : h("b", {}, isOver ? `Could not ${verb}` : `Starting to ${verb}`);
       item.classList.toggle("waiting", !isOver);
       item.classList.toggle("failed", Boolean(isOver) && status !== 0);
-      put(item.firstElementChild, title, status > 0 && h("span.sub", {}, `exit status ${status}`));
-      put(item.lastElementChild, output.trim());
+      update(item.firstElementChild, title, status > 0 && h("span.sub", {}, `exit status ${status}`));
+      put(item.lastElementChild, outputLines(output));
     }
   };
   async function* messagesOf(response) {
@@ -7571,73 +7491,6 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     }
   }
 
-  // sim/internal/web/termsheet.js
-  var MOST_VALUES = 5;
-  var TermSheet = class {
-    /**
-     * @param {(setting: Setting) => void} choose
-     * @param {boolean} [offersAll] a term with too many values for buttons gets a list
-     */
-    constructor(choose, offersAll = false) {
-      this.offersAll = offersAll;
-      this.choose = choose;
-      this.shown = /* @__PURE__ */ new Map();
-      this.added = { term: "", value: "" };
-    }
-    /**
-     * @param {Pick<Played, "terms" | "isTask">} played
-     * @param {Partial<Handle>} handle
-     */
-    rows({ terms, isTask }, handle) {
-      const isSet = ({ id }) => Object.hasOwn(handle.set ?? {}, id) || handle.dropped?.includes(id);
-      for (const term of [...terms.filter(isSet), ...terms]) {
-        if (!this.shown.has(term.id)) this.shown.set(term.id, term);
-      }
-      return [h("div.term-sheet", {}, [...this.shown.values()].map((term) => this.termRow(term, handle))), !isTask && this.newRow(terms)];
-    }
-    /**
-     * @param {Term} term
-     * @param {Partial<Handle>} handle
-     */
-    termRow({ id, name, values, isAbsent, isFixed }, { verb, set = {}, dropped = [] }) {
-      const isAmendment = verb === "amend" && !isAbsent;
-      const isDropped = dropped.includes(id);
-      const now = Object.hasOwn(set, id) ? set[id] : "";
-      const setTo = (value) => this.choose({ term: id, value });
-      const unset = isDropped ? "dropped" : "unchanged";
-      const label = field(name, now, setTo, isAmendment ? unset : "not included");
-      label.lastChild.name = `term ${id}`;
-      const onclick = () => this.choose({ term: id, value: "", drop: isAmendment && !isDropped });
-      const words = isDropped ? "Keep" : "Drop";
-      const drop = h("button.btn", { type: "button", name: `drop ${id}`, "aria-label": `${words} ${name}`, onclick }, words);
-      drop.classList.toggle("unused", Boolean(isFixed) || !isAmendment && !now);
-      if (this.offersAll && values.length > MOST_VALUES) {
-        return row(label, drop, select(`Values of ${name}`, [{ id: "", name: "Choose a value" }, ...values], now, setTo));
-      }
-      return row(label, drop, buttons(`value ${id}`, values.slice(0, MOST_VALUES), [now], setTo));
-    }
-    /** @param {Played["terms"]} terms */
-    newRow(terms) {
-      const enter = (key) => (typed) => {
-        this.added[key] = typed;
-        const { term, value } = this.added;
-        const known = terms.find(({ name }) => name.toLowerCase() === term.toLowerCase());
-        if (term && value) this.choose({ term: known?.id ?? term, value });
-      };
-      return h(
-        "p.opts.new-term",
-        {},
-        field("New term", this.added.term, enter("term"), "name"),
-        field("with the value", this.added.value, enter("value"), "in your own words"),
-        h("span.sub", {}, "Press Enter to add it.")
-      );
-    }
-    /** written empties the row of a new term that is in the file now. */
-    written() {
-      if (this.added.term && this.added.value) this.added = { term: "", value: "" };
-    }
-  };
-
   // sim/report/page/web/moveform.js
   var WORDS2 = {
     propose: { label: "Propose", does: "proposes" },
@@ -7645,123 +7498,216 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     object: { label: "Object", does: "objects to" },
     veto: { label: "Veto", does: "vetoes" }
   };
-  function commandOf({ verb, plan, version, set = [], dropped = [], citing = [], replaces = [] }, capital) {
-    const flags = [
-      ...set.map(([term, value]) => ["set", `${term}=${value}`]),
-      ...dropped.map((term) => ["drop", term]),
-      ...citing.map((term) => ["citing", term]),
-      ...replaces.map((id) => ["replaces", id])
-    ];
-    if (version) flags.push(["version", String(version)]);
-    return { verb, subject: plan, flags: [...flags, ["as", capital]] };
+  var MOST_BUTTONS = 5;
+  function versionOf2(run, { plan, version }) {
+    return { plan, version, given: textOf(run, { plan, version })?.terms ?? [] };
   }
   var MoveForm = class {
     /**
      * @param {Draft} draft
-     * @param {Run} run
      * @param {Choices} choices
      * @param {() => void} onchange
      */
-    constructor(draft, run, choices, onchange) {
-      this.draft = { set: [], dropped: [], citing: [], replaces: [], ...draft };
-      this.run = run;
+    constructor(draft, choices, onchange) {
+      this.draft = { edits: [], newTerm: "", newValue: "", citing: [], replaces: [], ...draft };
       this.choices = choices;
       this.onchange = onchange;
-      this.sheet = new TermSheet((setting) => this.setTerm(setting), true);
     }
     get label() {
       return WORDS2[this.draft.verb].label;
     }
+    /** scenarioPlan is the plan of the scenario that a proposal names. As in a command, an id must match exactly. */
+    get scenarioPlan() {
+      if (this.draft.verb !== "propose") return void 0;
+      const { plans } = this.choices;
+      const name = this.draft.plan.trim();
+      const exact = plans.find(({ id }) => id === name);
+      if (exact || name === folded2(name)) return exact;
+      return plans.find(({ id, title }) => [id, title].map(folded2).includes(folded2(name)));
+    }
+    /** @returns {Term[]} */
+    get terms() {
+      const planned = Object.entries(this.scenarioPlan?.terms ?? {}).map(([id, value]) => [id, id, value]);
+      const before = new Map((this.draft.given ?? planned).map(([id, name, given]) => [id, { name, given }]));
+      const declared = new Map(Object.entries(this.choices.values));
+      const edits = new Map(this.draft.edits);
+      return [.../* @__PURE__ */ new Set([...before.keys(), ...declared.keys(), ...edits.keys()])].map((id) => {
+        const { name, given } = before.get(id) ?? { name: id, given: "" };
+        return { id, name, given, text: edits.get(id) ?? given, values: declared.get(id) ?? [] };
+      });
+    }
+    /** added is what the fields of a new term hold, with the listed term of that name, if there is one. */
+    get added() {
+      const name = this.draft.newTerm.trim();
+      const listed = this.terms.find((term) => [term.id, term.name].map(folded2).includes(folded2(name)));
+      return { id: listed?.id ?? name, value: this.draft.newValue.trim(), listed };
+    }
     /** problem says what keeps the form from being sent, or is "". */
     get problem() {
-      const { term, value } = this.sheet.added;
-      if (!this.draft.plan) return "Give the plan a name.";
-      return term || value ? "Give the new term both a name and a value, or empty both fields." : "";
+      const { added, terms } = this;
+      if (!this.draft.plan.trim()) return "Give the plan a name.";
+      if (Boolean(added.id) !== Boolean(added.value)) return "Give the new term both a name and a value, or empty both fields.";
+      if (added.listed?.text) return `The form has two values for ${added.listed.name}. Click Add to use the new one.`;
+      const ids = [added, ...terms.filter(isSet)].map(({ id }) => id);
+      if (ids.some((id) => id.includes("="))) return 'The name of a term cannot contain "=". Use another name.';
+      const missing = this.scenarioPlan && terms.find(isDropped);
+      return missing ? `This plan of the scenario includes ${missing.name}. Give it a value, or rename the plan.` : "";
     }
     /**
-     * given returns the terms before the user's changes: those of the version, or of the scenario's plan.
-     * @returns {string[][]} the id, the name and the value of each
+     * @param {string} capital
+     * @returns {Command}
      */
-    given() {
-      const { verb, plan } = this.draft;
-      if (verb !== "propose") return textOf(this.run, this.draft)?.terms ?? [];
-      const terms = this.choices.plans.find(({ id }) => id === plan)?.terms ?? {};
-      return Object.entries(terms).map(([id, value]) => [id, id, value]);
+    command(capital) {
+      const { verb, plan, version, citing, replaces } = this.draft;
+      const { terms, scenarioPlan } = this;
+      const flags = [
+        ...terms.filter(isSet).map(({ id, text }) => ["set", `${id}=${text.trim()}`]),
+        ...terms.filter(isDropped).map(({ id }) => ["drop", id]),
+        ...terms.filter(({ id, given }) => given && citing.includes(id)).map(({ id }) => ["citing", id])
+      ];
+      if (!scenarioPlan?.replaces) flags.push(...replaces.map((id) => ["replaces", id]));
+      if (version) flags.push(["version", String(version)]);
+      return { verb, subject: scenarioPlan?.id ?? plan.trim(), flags: [...flags, ["as", capital]] };
     }
     /** @param {Partial<Draft>} changes */
     change(changes) {
-      Object.assign(this.draft, changes);
-      setTimeout(this.onchange);
-    }
-    /** @param {string} plan */
-    setPlan(plan) {
-      this.sheet.shown.clear();
-      this.change(this.givenReplaces(plan).length > 0 ? { plan, replaces: [] } : { plan });
+      this.draft = { ...this.draft, ...changes };
+      this.onchange();
     }
     /**
-     * givenReplaces returns the agreements that a plan of the scenario replaces.
-     * @param {string} plan
+     * @param {string} id
+     * @param {string} text
      */
-    givenReplaces(plan) {
-      return this.choices.plans.find(({ id }) => id === plan)?.replaces ?? [];
+    edit(id, text) {
+      const edits = new Map(this.draft.edits).set(id, text);
+      const isAsGiven = text && this.terms.some((term) => term.id === id && term.given === text);
+      if (isAsGiven) edits.delete(id);
+      this.change({ edits: [...edits] });
     }
-    /** @param {Setting} setting */
-    setTerm({ term, value, drop }) {
-      const before = this.given().find(([id]) => id === term)?.[2];
-      const set = this.draft.set.filter(([id]) => id !== term);
-      const dropped = this.draft.dropped.filter((id) => id !== term);
-      if (value && value !== before) set.push([term, value]);
-      if (drop && before !== void 0) dropped.push(term);
-      this.sheet.written();
-      this.change({ set, dropped });
+    /** addTerm moves a complete new term into the list. */
+    addTerm() {
+      const { id, value } = this.added;
+      if (!id || !value) return;
+      this.edit(id, value);
+      this.change({ newTerm: "", newValue: "" });
     }
-    /** @param {string} name that of the capital */
-    rows(name) {
+    /** @param {string} id */
+    dropOrKeep(id) {
+      const term = this.terms.find((one) => one.id === id);
+      this.edit(id, isDropped(term) ? term.given : "");
+    }
+    /**
+     * @param {Run} run
+     * @param {string} name that of the capital
+     */
+    rows(run, name) {
       const { verb, plan, version } = this.draft;
       const heading = h("h2", {}, `${name} ${WORDS2[verb].does} `, version ? `${plan} v${version}` : "a plan");
-      if (verb === "propose") return [heading, this.planRows(), this.termRows(), this.replacesRow()];
+      if (verb === "propose") return [heading, this.planRows(run), this.termRows(), this.replacesRow(run)];
       return [heading, verb === "amend" ? this.termRows() : this.citingRow()];
     }
-    planRows() {
-      const { plan } = this.draft;
-      const choose = (id) => this.setPlan(id);
-      const unused = this.choices.plans.filter(({ id }) => !this.run.plans.has(id));
+    /** @param {Run} run */
+    planRows(run) {
+      const choose = (plan) => this.change({ plan });
+      const unused = this.choices.plans.filter(({ id }) => !run.plans.has(id));
       const offers = unused.map(({ id, title }) => ({ id, name: title || id }));
-      return [
-        h("div.name-of-plan", {}, row(field("Name", plan, choose, "such as truce"))),
-        offers.length > 0 && row("From the scenario:", buttons("plan", offers, [plan], choose))
-      ];
+      return h(
+        "div.name-of-plan",
+        {},
+        row(field("Name", this.draft.plan, choose, { placeholder: "such as truce" })),
+        offers.length > 0 && row("From the scenario:", buttons("plan", offers, [this.scenarioPlan?.id], choose))
+      );
     }
     termRows() {
-      const { verb, set, dropped } = this.draft;
-      const given = this.given();
-      const declared = new Map(Object.entries(this.choices.values));
-      const names = new Map(given.map(([id, name]) => [id, name]));
-      const ids = /* @__PURE__ */ new Set([...names.keys(), ...declared.keys(), ...set.map(([id]) => id)]);
-      const terms = [...ids].map((id) => {
-        const values = (declared.get(id) ?? []).map((value) => ({ id: value, name: value }));
-        const isGiven = names.has(id);
-        return { id, name: names.get(id) ?? id, values, isAbsent: !isGiven, isFixed: isGiven && verb === "propose" };
-      });
-      const kept = given.filter(([id]) => !dropped.includes(id)).map(([id, , value]) => [id, value]);
-      return this.sheet.rows({ terms }, { verb, dropped, set: Object.fromEntries([...kept, ...set]) });
+      const { newTerm, newValue } = this.draft;
+      const onkeydown = (e) => e.key === "Enter" && !e.isComposing && this.addTerm();
+      return [
+        h("div.term-sheet", {}, this.terms.map((term) => this.termRow(term))),
+        h(
+          "p.opts.new-term",
+          { onkeydown },
+          field("New term", newTerm, (text) => this.change({ newTerm: text }), { placeholder: "name" }),
+          field("with the value", newValue, (text) => this.change({ newValue: text }), { placeholder: "in your own words" }),
+          h("button.btn", { type: "button", name: "add", onclick: () => this.addTerm() }, "Add")
+        )
+      ];
     }
-    replacesRow() {
-      const { plan, replaces } = this.draft;
-      const given = this.givenReplaces(plan);
-      if (given.length > 0) return row(`Replaces: ${given.join(", ")}`);
-      const inForce = this.run.course.spans.filter((span) => span.kind === "in-force" && span.open);
-      const ids = /* @__PURE__ */ new Set([...inForce.map((span) => span.plan), ...replaces]);
-      const offers = [...ids].map((id) => ({ id, name: id }));
-      const choose = (chosen) => this.change({ replaces: chosen });
-      return offers.length > 0 && row("Replaces:", toggles(offers, replaces, choose, "replaces"));
+    /** @param {Term} term */
+    termRow(term) {
+      const { id, name, given, text, values } = term;
+      const edit = (value) => this.edit(id, value);
+      const ifEmptied = this.scenarioPlan ? "needs a value" : "dropped";
+      const placeholder = given ? ifEmptied : "not included";
+      const hasLines = [given, text, ...values].some((value) => /[\r\n]/.test(value));
+      const word = isDropped(term) ? "Keep" : "Drop";
+      const onclick = (e) => e.detail < 2 && this.dropOrKeep(id);
+      const drop = h("button.btn", { type: "button", name: `drop ${id}`, "aria-label": `${word} ${name}`, onclick }, word);
+      const isRequired = given && this.scenarioPlan;
+      drop.classList.toggle("unused", !isDropped(term) && Boolean(isRequired || !text));
+      const options = values.map((value) => ({ id: value, name: value }));
+      const offers = options.length > MOST_BUTTONS ? select(`Values of ${name}`, [{ id: "", name: "Choose a value" }, ...options], text, edit) : buttons(`value ${id}`, options, [text], edit);
+      const input = field(name, text, edit, { name: `term ${id}`, placeholder, hasLines });
+      return h("p.opts", { "data-key": id }, input, drop, offers);
+    }
+    /** @param {Run} run */
+    replacesRow(run) {
+      const given = this.scenarioPlan?.replaces;
+      if (given) return row(`Replaces: ${given.join(", ")}`);
+      const inForce = run.course.spans.filter((span) => span.kind === "in-force" && span.open);
+      const ids = /* @__PURE__ */ new Set([...inForce.map((span) => span.plan), ...this.draft.replaces]);
+      const offers = [...ids].sort().map((id) => ({ id, name: id }));
+      return offers.length > 0 && row("Replaces:", this.toggles("replaces", offers));
     }
     citingRow() {
-      const terms = this.given().map(([id, name]) => ({ id, name }));
-      const choose = (citing) => this.change({ citing });
-      return terms.length > 0 && row("citing", toggles(terms, this.draft.citing, choose, "citing"));
+      const terms = this.terms.filter(({ given }) => given);
+      return terms.length > 0 && row("citing", this.toggles("citing", terms));
+    }
+    /**
+     * @param {"citing" | "replaces"} list
+     * @param {{id: string, name: string}[]} options
+     */
+    toggles(list, options) {
+      return buttons(list, options, this.draft[list], (id) => {
+        const ids = this.draft[list];
+        this.change({ [list]: ids.includes(id) ? ids.filter((other) => other !== id) : [...ids, id] });
+      });
     }
   };
+  function isSet({ given, text }) {
+    return text.trim() !== "" && text.trim() !== given.trim();
+  }
+  function isDropped({ given, text }) {
+    return text.trim() === "" && given.trim() !== "";
+  }
+  function folded2(name) {
+    return name.normalize().toLowerCase().replace(/[\s_]+/g, "-");
+  }
+  function field(label, text, onedit, { placeholder, name = label, hasLines }) {
+    const plain = { autocomplete: "off", autocapitalize: "off", spellcheck: "false" };
+    const input = h(hasLines ? "textarea" : "input", { name, placeholder, ...plain });
+    input.value = text;
+    input.addEventListener("input", () => onedit(input.value));
+    return h("label", {}, `${label} `, input);
+  }
+
+  // sim/report/page/web/standing.js
+  var VOTES = { consent: "consent to", object: "objection to", veto: "veto of", abstain: "abstention on" };
+  function standingOf(run) {
+    const { rows } = run.terms.at(Infinity);
+    const lost = lostVotes(run).map(({ lane, verb, plan }) => {
+      const title = run.plans.get(plan)?.at(Infinity).title ?? plan;
+      return h("p.lost", {}, `${run.name(lane)}'s ${VOTES[verb]} ${title} was not recorded.`);
+    });
+    const terms = rows.map(({ term, value, agreement }) => h("li", {}, `${term}: ${value} `, h("span.sub", {}, `(${agreement})`)));
+    return [lost, terms.length > 0 && [h("h2", {}, "Terms in force"), h("ul", {}, terms)]];
+  }
+  function lostVotes(run) {
+    const last = /* @__PURE__ */ new Map();
+    for (const mark2 of run.course.marks) {
+      if (mark2.verb in VOTES && !mark2.refused) last.set(`${mark2.lane} ${mark2.plan}`, mark2);
+    }
+    return [...last.values()].filter((mark2) => mark2.givenUp).sort((a, b) => b.at - a.at);
+  }
 
   // sim/report/page/web/panel.js
   var NEW_VERSION = 1e3;
@@ -7780,33 +7726,58 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.awaited = saved.selected ?? "";
       this.plan = void 0;
       this.newVersionTimer = 0;
-      this.drawn = "";
-      this.choices = { plans: [], values: {} };
+      this.isLoading = true;
+      this.choices = saved.choices ?? { plans: [], values: {} };
       this.move = saved.draft && this.formOf(saved.draft);
       this.commands = new Commands(saved.entries ?? [], () => this.show());
-      this.form = new StepForm({ commit() {
-      }, showLine() {
-      }, onclose() {
-      } });
-      this.form.open({ name: "Moves and faults", rows: () => this.rows() });
-      this.el = h("aside.panel", { "aria-label": "Controls" }, this.form.el, this.commands.el);
-      presence2.onchange = () => this.show();
-      presence2.holdsReload = () => this.commands.running.size > 0;
+      this.body = h("div");
+      this.message = h("p.why-not", { role: "status" });
+      this.form = h("div.step-form", { role: "group", "aria-label": "Moves and faults" }, this.body, this.message);
+      this.standing = h("div.standing", { role: "group", "aria-label": "State of the talks", tabindex: 0 });
+      this.el = h("aside.panel", { "aria-label": "Controls" }, this.form, this.standing, this.commands.el);
+      this.savedCaret = saved.caret;
+    }
+    /** attach puts the panel after the view, and keeps it up to date. */
+    attach() {
+      this.presence.onchange = () => this.show();
+      this.view.el.after(this.el);
+      this.draw();
+      if (this.savedCaret) this.setCaret(this.savedCaret);
       this.listen();
       this.loadChoices();
     }
     listen() {
       const { view: view2, form } = this;
-      form.el.addEventListener("keydown", (e) => {
-        if (e.key === "Escape" && this.presence.state !== "past") this.closeMove();
+      form.addEventListener("keydown", (e) => {
+        if (e.key === "Escape" && !e.isComposing && this.presence.state !== "past") this.closeMove();
       });
       view2.timeline.svg.addEventListener("click", (e) => this.clickName(e), { capture: true });
       view2.el.addEventListener("click", () => this.show());
       window.addEventListener("pagehide", () => {
-        form.el.querySelector("input:focus")?.dispatchEvent(new Event("change"));
+        const { capital, choices } = this;
         const selected = this.awaited || this.plan?.plan;
-        save({ capital: this.capital, selected, draft: this.move?.draft, entries: this.commands.entries });
+        save({ capital, selected, choices, draft: this.move?.draft, caret: this.caret(), entries: this.commands.entries });
       });
+    }
+    /** @returns {Caret | undefined} */
+    caret() {
+      const field2 = this.fields().find((one) => one === document.activeElement);
+      return field2 && { name: field2.name, start: field2.selectionStart, end: field2.selectionEnd };
+    }
+    /** @param {Caret} caret */
+    setCaret({ name, start, end }) {
+      const field2 = this.fields().find((one) => one.name === name);
+      field2?.focus();
+      field2?.setSelectionRange(start, end);
+    }
+    /** @returns {(HTMLInputElement | HTMLTextAreaElement)[]} */
+    fields() {
+      return [...this.form.querySelectorAll("input, textarea")];
+    }
+    /** @param {string} problem */
+    say(problem) {
+      setText(this.message, problem);
+      if (problem) this.message.scrollIntoView({ block: "nearest" });
     }
     async loadChoices() {
       try {
@@ -7814,11 +7785,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         if (!response.ok) throw new Error(await response.text());
         const { plans, values } = await response.json();
         Object.assign(this.choices, { plans: plans ?? [], values: values ?? {} });
-        this.move?.sheet.shown.clear();
-        this.draw();
       } catch (error) {
-        this.form.say(`Cannot load the scenario's plans and values: ${error.message}`, true);
+        this.say(`Cannot load the scenario's plans and values: ${error.message}`);
       }
+      this.isLoading = false;
+      this.draw();
     }
     /**
      * clickName lets a click on a capital's name in the timeline choose it.
@@ -7852,24 +7823,31 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       }
       return plan;
     }
-    /** show draws the form again only if it would differ, so that the caret stays in a field while the cluster works. */
+    /** @param {string} plan */
+    selectPlan(plan) {
+      this.awaited = plan;
+      this.show();
+    }
     show() {
+      const { capitals } = this.view.run;
+      if (!capitals.some(({ id }) => id === this.capital)) this.capital = capitals[0].id;
       const plan = this.pinPlan();
       const isNewVersion = plan && plan.plan === this.plan?.plan && plan.version !== this.plan.version;
       if (isNewVersion) this.holdConsent();
       this.plan = plan;
-      const { state, isStale } = this.presence;
-      const facts = [state, isStale, plan, this.newVersionTimer, this.node(), [...this.commands.running]];
-      const drawn = JSON.stringify([this.capital, this.view.run.plans.size, facts]);
-      if (drawn !== this.drawn) this.draw();
-      this.drawn = drawn;
+      this.draw();
     }
     /** draw leaves the focus in its part of the form, even if its button is off now. */
     draw() {
-      const { el } = this.form;
-      const part = document.activeElement?.closest("[data-part]")?.getAttribute("data-part");
-      this.form.show(void 0, this.view.run);
-      if (part && document.activeElement === el) el.querySelector(`[data-part=${part}]`)?.focus({ preventScroll: true });
+      const focused = document.activeElement;
+      const part = (
+        /** @type {HTMLElement | null} */
+        focused?.closest("[data-part]")
+      );
+      update(this.body, this.rows());
+      update(this.standing, this.isOff ? [] : standingOf(this.view.run));
+      const hasLostFocus = part && (!focused.isConnected || focused.matches(":disabled"));
+      if (hasLostFocus) part.focus({ preventScroll: true });
     }
     holdConsent() {
       clearTimeout(this.newVersionTimer);
@@ -7892,26 +7870,31 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         hasBrokenLinks: broken.length > 0
       };
     }
+    get isOff() {
+      return this.presence.state === "gone" || this.presence.state === "past";
+    }
+    whyOff() {
+      const why = this.presence.state === "gone" ? [h("p", {}, "For a new link, run this in a terminal:"), commandLine(this.again)] : h("p", {}, "You are looking at the past. To make a move, click Back to now, or press Esc.");
+      return h("div.why-off", {}, h("h2", {}, "The controls are off"), why);
+    }
+    /** rows keeps an open form even while the controls are off, so that the user can go on typing. */
     rows() {
-      const { state } = this.presence;
-      const off = (why) => [h("h2", {}, "The controls are off"), h("p", {}, why)];
-      if (state === "gone") return [off("For a new link, run this in a terminal:"), commandLine(this.again)];
-      if (state === "past") return off("You are looking at the past. To make a move, click Back to now, or press Esc.");
+      if (this.isOff && !this.move) return this.whyOff();
       const { capitals } = this.view.run;
       const { name } = this.node();
       const choices = buttons("capital", capitals, [this.capital], (id) => this.choose(id));
       return [
         h("div.actors", {}, h("h2", {}, "Act as"), row(choices)),
         h("div.faults", { "data-part": "faults", tabindex: -1 }, this.faultRows()),
-        h("div.moves", { "data-part": "moves", tabindex: -1 }, this.move ? this.formRows(name) : this.moveRows(name))
+        h("div.moves", { "data-part": "moves", tabindex: -1 }, this.move ? this.formRows(name) : this.moveRows(name)),
+        this.isOff && this.whyOff()
       ];
     }
     faultRows() {
       const { name, role, isDown, isIsolated, hasBrokenLinks } = this.node();
       const fault = (label, applies) => {
-        const command = { verb: label.toLowerCase(), subject: this.capital };
-        const isOn = applies || this.presence.isStale;
-        return this.button("btn", label, isOn, (key) => this.run(key, command));
+        const verb = label.toLowerCase();
+        return this.button("btn", label, applies, (key) => this.commands.run(key, { verb, subject: this.capital }));
       };
       return [
         h("h2", {}, `${name}'s node `, h("span.sub", {}, role, isIsolated && " · isolated")),
@@ -7928,26 +7911,56 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     /** @param {string} name */
     moveRows(name) {
       const { plan } = this;
-      const opener = (look, label, draft) => this.button(look, label, true, () => this.openMove(draft()));
-      const propose = opener(plan ? "link" : "btn.main", "Propose a plan…", () => this.newProposal());
+      const look = plan ? "link" : "btn.main";
+      const propose = this.button(look, "Propose a plan…", !this.isLoading, () => this.openMove(this.newProposal()));
       if (!plan) return [h("h2", {}, `${name}'s move`), row(propose)];
-      const answer = (verb) => ({ verb, plan: plan.plan, version: plan.version });
-      const consent = commandOf(answer("consent"), this.capital);
-      const others = ["Object", "Veto", "Amend"].map((word) => opener("btn", `${word}…`, () => answer(word.toLowerCase())));
-      const skip = this.button("link", "Skip to the next deadline", true, (key) => this.run(key, { verb: "skip" }));
-      const result = plan.outcome !== "open" && `, ${plan.result}`;
+      const answer = (verb) => this.openMove({ verb, ...versionOf2(this.view.run, this.plan) });
+      const opener = (word) => this.button("btn", `${word}…`, true, () => answer(word.toLowerCase()));
+      const skip = this.button("link", "Skip to the next deadline", true, (key) => this.commands.run(key, { verb: "skip" }));
+      const isOpen = plan.outcome === "open";
       return [
-        h("h2", {}, `${name}'s move `, h("span.sub", {}, `on ${plan.title} v${plan.version}`, result)),
-        h("p.opts.even", {}, this.button("btn", "Consent", !this.newVersionTimer, (key) => this.run(key, consent)), others),
-        articlesOf(this.view.run, plan),
-        h("p.opts.apart", {}, propose, skip)
+        h("h2", {}, `${name}'s move `, h("span.sub", {}, `on ${plan.title} v${plan.version}`, !isOpen && `, ${plan.result}`)),
+        h("p.opts.even", {}, this.moveButton("Consent", "consent"), ["Object", "Veto", "Amend"].map(opener)),
+        h("p.opts.apart", {}, propose, skip),
+        // above the rows that an update can add or remove
+        isOpen && row(this.moveButton("Call the vote", "call"), h("span.sub", {}, "closes it as the votes stand")),
+        this.plansRow(),
+        articlesOf(this.view.run, plan)
       ];
+    }
+    plansRow() {
+      const all = this.view.run.plansAt(Infinity);
+      const open = all.filter(({ outcome }) => outcome === "open").map(({ plan, title }) => ({ id: plan, name: title }));
+      if (open.every(({ id }) => id === this.plan.plan)) return false;
+      return h("p.opts.open-plans", {}, "Open plans:", buttons("open", open, [this.plan.plan], (id) => this.selectPlan(id)));
+    }
+    /**
+     * moveButton makes a move that needs no form. Each version gets a new button, so no click passes to another text.
+     * @param {string} label
+     * @param {string} verb
+     */
+    moveButton(label, verb) {
+      const { plan, version } = this.plan;
+      const command = () => ({ verb, subject: plan, flags: [["version", String(version)], ["as", this.capital]] });
+      const button = this.button("btn", label, !this.newVersionTimer, (key) => this.commands.run(key, command()));
+      button.dataset.key = `${verb} ${plan} ${version}`;
+      return button;
     }
     /** @param {string} name */
     formRows(name) {
       const send = this.button("btn.main", `${this.move.label} as ${name}`, true, (key) => this.sendMove(key));
-      const cancel = this.button("btn.plain", "Cancel", true, () => this.closeMove());
-      return [this.move.rows(name), h("p.opts.apart.send", {}, send, cancel)];
+      const cancel = h("button.btn.plain", { type: "button", name: "Cancel", onclick: () => this.closeMove() }, "Cancel");
+      const rows = this.move.rows(this.view.run, name);
+      return h("div.move-form", {}, rows, h("p.opts.apart.send", {}, send, cancel), this.newerVersionRow());
+    }
+    /** newerVersionRow lets the user carry the edits over, since a move on the old version would be refused. */
+    newerVersionRow() {
+      const { plan, version } = this.move.draft;
+      const latest = version && this.view.run.plans.get(plan)?.at(Infinity);
+      if (!latest || latest.version === version) return false;
+      const carryOver = () => this.move.change(versionOf2(this.view.run, latest));
+      const button = this.button("link", `Continue with v${latest.version}`, true, carryOver);
+      return h("p.opts.newer", { role: "status" }, "The plan has been amended.", button);
     }
     /**
      * button is off while its own command runs. The others stay on, so a node can be healed while its move waits.
@@ -7957,9 +7970,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {(key: string) => void} act
      */
     button(look, label, isOn, act) {
-      const key = `${label} ${this.capital}`;
-      const onclick = (e) => e.detail < 2 && act(key);
-      const disabled = !isOn || this.commands.running.has(key);
+      const key = () => `${label} ${this.capital}`;
+      const onclick = (e) => e.detail < 2 && act(key());
+      const disabled = !isOn || this.isOff || this.commands.running.has(key());
       return h(`button.${look}`, { type: "button", name: label, disabled, onclick }, label);
     }
     /** @returns {Draft} */
@@ -7968,41 +7981,31 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     }
     /** @param {Draft} draft */
     formOf(draft) {
-      return new MoveForm(draft, this.view.run, this.choices, () => this.draw());
+      return new MoveForm(draft, this.choices, () => this.draw());
     }
     /** @param {Draft} draft */
     openMove(draft) {
       this.move = this.formOf(draft);
-      this.form.isPressed = false;
       this.draw();
-      const part = this.form.el.querySelector(".moves");
-      (part.querySelector("input") ?? part).focus();
+      (this.fields()[0] ?? this.form.querySelector(".moves")).focus();
     }
     closeMove() {
-      this.form.takeTyped();
-      this.form.say("");
+      this.say("");
       this.move = void 0;
       this.draw();
     }
     /** @param {string} key */
     async sendMove(key) {
       const { move } = this;
-      this.form.say(move.problem, Boolean(move.problem));
+      this.say(move.problem);
       if (move.problem) return;
-      const { verb, plan } = move.draft;
-      const isRecorded = await this.commands.run(key, commandOf(move.draft, this.capital));
-      if (isRecorded && verb === "propose") this.awaited = plan;
-      if (isRecorded && move === this.move) this.closeMove();
-      this.show();
-      this.presence.reloadIfDue();
-    }
-    /**
-     * @param {string} key
-     * @param {Command} command
-     */
-    async run(key, command) {
-      await this.commands.run(key, command);
-      this.presence.reloadIfDue();
+      move.addTerm();
+      const sent = move.draft;
+      const command = move.command(this.capital);
+      const isRecorded = await this.commands.run(key, command);
+      if (!isRecorded) return;
+      if (this.move?.draft === sent) this.closeMove();
+      if (command.verb === "propose") this.selectPlan(command.subject);
     }
   };
   function load() {
@@ -8019,47 +8022,115 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     }
   }
 
+  // sim/report/page/web/stream.js
+  var LONGEST_CLICK = 1e3;
+  var Stream = class {
+    /**
+     * @param {string} address
+     * @param {boolean} hasControls the server then ends each response at once, and the page never reloads itself
+     * @param {Hooks} hooks
+     */
+    constructor(address, hasControls, hooks) {
+      this.hasControls = hasControls;
+      this.hooks = hooks;
+      this.isRenewing = false;
+      this.clickEnded = Promise.resolve();
+      this.source = this.follow(address);
+      window.addEventListener("pointerdown", () => this.holdUpdates(), { capture: true });
+      window.addEventListener("pagehide", () => this.source.close());
+      window.addEventListener("pageshow", (e) => e.persisted && location.reload());
+    }
+    holdUpdates() {
+      const released = new Promise((done) => {
+        window.addEventListener("click", () => setTimeout(done), { capture: true, once: true });
+        setTimeout(done, LONGEST_CLICK);
+      });
+      this.clickEnded = this.clickEnded.then(() => released);
+    }
+    /**
+     * @param {string} address
+     * @param {Film} [film] is passed on with the first parts, so that the page is never empty
+     */
+    follow(address, film2) {
+      const source = new EventSource(address);
+      let expectsEnd = false;
+      source.addEventListener("open", () => {
+        expectsEnd = this.hasControls;
+        this.hooks.onconnection(true);
+      });
+      source.addEventListener("error", () => {
+        if (!expectsEnd) this.hooks.onconnection(false);
+        expectsEnd = false;
+      });
+      source.addEventListener("more", async (e) => {
+        const newFilm = film2;
+        film2 = void 0;
+        await this.clickEnded;
+        this.hooks.onparts(JSON.parse(e.data), newFilm);
+      });
+      source.addEventListener("reload", () => this.hasControls ? this.renew() : location.reload());
+      return source;
+    }
+    /** renew loads the page's data again. A reload would lose the keys and clicks of that moment. */
+    async renew() {
+      if (this.isRenewing) return;
+      this.isRenewing = true;
+      try {
+        const response = await fetch(location.pathname);
+        const page = new DOMParser().parseFromString(await response.text(), "text/html");
+        const film2 = JSON.parse(page.getElementById("data").textContent);
+        this.source.close();
+        this.source = this.follow(film2.live, film2);
+      } catch {
+        this.hooks.onconnection(false);
+      }
+      this.isRenewing = false;
+    }
+  };
+
   // sim/report/page/web/presence.js
   var NAMES2 = { now: "Live", past: "The past", stopped: "Stopped", gone: "Stopped" };
   var Presence = class {
     /**
      * @param {string} address that of the stream
      * @param {RunView} view
+     * @param {boolean} hasControls
      */
-    constructor(address, view2) {
+    constructor(address, view2, hasControls) {
       this.view = view2;
       this.state = "now";
       this.isConnected = true;
-      this.isStale = false;
-      this.holdsReload = () => false;
+      this.isUpdating = false;
       this.onchange = () => {
       };
       this.name = h("b", { role: "status" });
       this.detail = h("span");
       this.back = h("button.btn.back", { type: "button", hidden: true, onclick: () => this.toNow() }, "Back to now");
       this.el = h("div.presence", {}, h("span.live-state", {}, this.name, " ", this.detail), this.back);
-      this.follow(address);
+      this.stream = new Stream(address, hasControls, {
+        onconnection: (isConnected) => this.setConnected(isConnected),
+        onparts: (parts, film2) => film2 ? this.replace(film2, parts) : view2.append(parts)
+      });
       document.addEventListener("keydown", (e) => this.key(e), { capture: true });
     }
-    /** @param {string} address */
-    follow(address) {
-      const source = new EventSource(address);
-      source.addEventListener("open", () => this.setConnected(true));
-      source.addEventListener("error", () => this.setConnected(false));
-      source.addEventListener("more", (e) => this.view.append(JSON.parse(e.data)));
-      source.addEventListener("reload", () => {
-        this.isStale = true;
-        this.show();
-        this.reloadIfDue();
-      });
-      window.addEventListener("pagehide", () => source.close());
-      window.addEventListener("pageshow", (e) => e.persisted && location.reload());
-    }
-    reloadIfDue() {
-      if (this.isStale && this.isConnected && !this.holdsReload()) location.reload();
+    /**
+     * replace shows a history that the server has rebuilt, and stays at the moment.
+     * @param {Film} film
+     * @param {object[]} parts
+     */
+    replace(film2, parts) {
+      const { view: view2 } = this;
+      const moment = this.state === "past" ? location.hash.slice(1) : "";
+      this.isUpdating = true;
+      view2.setFilm(film2);
+      view2.append(parts);
+      view2.open(moment);
+      this.isUpdating = false;
+      this.show();
     }
     /** @param {boolean} isConnected */
     setConnected(isConnected) {
+      if (isConnected === this.isConnected) return;
       const { player } = this.view;
       this.isConnected = isConnected;
       player.nameOfEnd = isConnected ? "now" : "last seen";
@@ -8086,12 +8157,13 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     }
     detailOfState() {
       const { player, run } = this.view;
-      if (this.state === "gone") return `or no longer reachable. Nothing after ${clock(run.end, run)} is shown.`;
+      if (this.state === "gone") return `or no longer reachable. Nothing after ${clock(run.end, run)}${zoneName(run)} is shown.`;
       if (this.state !== "past") return "";
       const later = player.last - player.place - 1;
       return `${player.places[player.place].hour} · ${later ? count(later, "later event") : "no later events"}`;
     }
     show() {
+      if (this.isUpdating) return;
       this.state = this.currentState();
       document.body.dataset.live = this.state;
       setText(this.name, NAMES2[this.state]);
@@ -8121,7 +8193,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   var presence;
   var view = new RunView(main, film, {
     noMachines,
-    noticeOf: film.live ? (run) => new Trouble(run) : void 0,
+    noticeOf: film.live ? () => new Trouble() : void 0,
     onshow: (item) => {
       opened?.player.remember(item ? `#at=${item}` : "");
       presence?.show();
@@ -8129,11 +8201,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   });
   opened = view;
   if (film.live) {
-    presence = new Presence(film.live, view);
+    presence = new Presence(film.live, view, Boolean(film.controls));
     const trouble = view.columns[0].notice;
     if (trouble) bar.append(trouble.el);
     bar.append(presence.el);
-    if (hasPanel) main.after(new Panel(view, presence, film.controls.again).el);
+    if (hasPanel) new Panel(view, presence, film.controls.again).attach();
     presence.show();
   }
   view.open(location.hash.slice(1) || film.at || "");

@@ -1,0 +1,34 @@
+// What the control panel keeps in sight: the votes that were not recorded, and the terms in force.
+
+import { h } from "../../../internal/web/dom.js";
+
+/** @import {Mark, Run, Terms} from "../../../internal/web/run/types.js" */
+
+/** @type {Record<string, string>} */
+const VOTES = { consent: "consent to", object: "objection to", veto: "veto of", abstain: "abstention on" };
+
+/** @param {Run} run */
+export function standingOf(run) {
+  /** @type {Terms} */
+  const { rows } = run.terms.at(Infinity);
+  const lost = lostVotes(run).map(({ lane, verb, plan }) => {
+    const title = run.plans.get(plan)?.at(Infinity).title ?? plan;
+    return h("p.lost", {}, `${run.name(lane)}'s ${VOTES[verb]} ${title} was not recorded.`);
+  });
+  const terms = rows.map(({ term, value, agreement }) =>
+    h("li", {}, `${term}: ${value} `, h("span.sub", {}, `(${agreement})`)));
+  return [lost, terms.length > 0 && [h("h2", {}, "Terms in force"), h("ul", {}, terms)]];
+}
+
+/**
+ * lostVotes returns each capital's last vote on each plan if that is not in the record, the newest first.
+ * @param {Run} run
+ */
+function lostVotes(run) {
+  /** @type {Map<string, Mark>} */
+  const last = new Map();
+  for (const mark of run.course.marks) {
+    if (mark.verb in VOTES && !mark.refused) last.set(`${mark.lane} ${mark.plan}`, mark);
+  }
+  return [...last.values()].filter((mark) => mark.givenUp).sort((a, b) => b.at - a.at);
+}
