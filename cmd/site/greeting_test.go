@@ -69,3 +69,20 @@ func testGreeting(t *testing.T, address string) {
 	p = browser.Open(t, address+link, 1280, 800, false)
 	p.Await(`parley.workbench.editor.text.endsWith("# from a link") && document.querySelector(".greeting") === null`)
 }
+
+// testBrokenLink opens a link that was cut short. The page shows the earlier work, so the error must stay.
+func testBrokenLink(t *testing.T, address string) {
+	p := openText(t, address, 1280, 800, false)
+	const edit = `(parley.workbench.editor.replace(parley.workbench.editor.text + "# earlier work\n"), 0)`
+	browser.Eval[int](p, edit)
+	p.Await(`localStorage.getItem("parley.workbench")?.includes("# earlier work")`)
+	link := browser.Eval[string](p, `parley.linkTo(parley.workbench.editor.text)`)
+	browser.Do(p, chromedp.Navigate("about:blank"))
+	browser.Do(p, chromedp.Navigate(link[:len(link)-30]))
+	p.Await(`document.querySelector("body.ready .opt.pass") !== null`) // the marks come after the outcome
+	if !browser.Eval[bool](p, `document.body.innerText.includes("This link is incomplete")`) {
+		t.Error("the page shows the earlier work, and does not say that the link failed")
+	}
+	browser.Eval[int](p, edit)
+	p.Await(`document.querySelector(".notice").hidden`)
+}

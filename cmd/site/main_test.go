@@ -79,6 +79,7 @@ func TestSite(t *testing.T) {
 	})
 	t.Run("Leaders", func(t *testing.T) { testLeaders(t, "file://"+file) })
 	t.Run("Greeting", func(t *testing.T) { testGreeting(t, "file://"+file) })
+	t.Run("BrokenLink", func(t *testing.T) { testBrokenLink(t, "file://"+file) })
 	t.Run("Exercise", func(t *testing.T) { testExercise(t, "file://"+file) })
 	t.Run("ExerciseWithoutText", func(t *testing.T) { testExerciseWithoutText(t, "file://"+file) })
 	t.Run("Moment", func(t *testing.T) { testMoment(t, "file://"+file) })

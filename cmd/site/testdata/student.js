@@ -85,7 +85,7 @@ window.study = async (pack, seed) => {
     "the hints": [kept.hints, want.hints],
     "the pass": [Boolean(kept.passed_at), Boolean(want.passed)],
     "the text that passed": [passed && atob(passed), want.passed],
-    "the message": [workbench.notice.textContent, ""],
+    "the message": [workbench.notices.el.textContent, ""],
   };
   return Object.entries(pairs).flatMap(([what, [got, right]]) => (got === right ? [] : [`after ${did}: ${what} is ${JSON.stringify(got)}, want ${JSON.stringify(right)}`]));
 };

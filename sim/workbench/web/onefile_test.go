@@ -62,7 +62,7 @@ func TestASheetStillGoesIntoTheFile(t *testing.T) {
 		return 0;
 	})()`)
 	press(p, "Import into this scenario")
-	p.Await(`parley.workbench.hasSaved === true`)
+	p.Await(`parley.workbench.editor.text.includes("walk_away: 57") && parley.workbench.store.state.startsWith("saved")`)
 	after, err := os.ReadFile(file)
 	if !strings.Contains(string(after), "walk_away: 57") || !strings.Contains(string(after), "share a strait") {
 		t.Errorf("want the same scenario with the new walk-away, got (%v)\n%s", err, after)

@@ -96,13 +96,13 @@ func TestChooseValue(t *testing.T) {
 func TestOtherProgramWrites(t *testing.T) {
 	p, file := openEditor(t, nil, 1440, 900, false)
 	awaitHeadline(p, "South would refuse.")
-	// While the field saving is set, the page does not save its text.
-	browser.Eval[int](p, `(() => {const w = parley.workbench; w.saving = "held back"; w.editor.replace(w.editor.text + "# mine\n"); return 0})()`)
+	// While keep does nothing, the page does not save its text.
+	browser.Eval[int](p, `(() => {const w = parley.workbench; w.store.keep = () => {}; w.editor.replace(w.editor.text + "# mine\n"); return 0})()`)
 	if err := os.WriteFile(file, []byte("# theirs\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	p.Await(`document.querySelector(".notice").textContent.includes("Keep my version")`)
-	browser.Eval[int](p, `(() => {const w = parley.workbench, e = w.editor; w.saving = undefined;
+	browser.Eval[int](p, `(() => {const w = parley.workbench, e = w.editor; delete w.store.keep;
 		e.replace(e.text.replace("patrols: 4, ports: open", "patrols: 0, ports: open")); return 0})()`)
 	awaitHeadline(p, "All three would accept.")
 	p.Await(`document.querySelector(".notice").textContent.includes("Keep my version")`)
@@ -112,6 +112,30 @@ func TestOtherProgramWrites(t *testing.T) {
 	if got, err := os.ReadFile(file); err != nil || string(got) != want || !strings.Contains(want, "# mine") {
 		t.Errorf("after “Keep my version”, the file (read with the error %v) is\n%s\nwant the text of the page, with “# mine” in it:\n%s", err, got, want)
 	}
+}
+
+func TestTheReasonOfAFailedSaveStays(t *testing.T) {
+	p, file := openEditor(t, nil, 1440, 900, false)
+	const saysWhy = `document.querySelector(".notice").innerText.includes("read-only")`
+	if err := os.Chmod(file, 0o444); err != nil {
+		t.Fatal(err)
+	}
+	browser.Eval[int](p, `(parley.workbench.editor.replace(parley.workbench.editor.text + "# mine\n"), 0)`)
+	p.Await(saysWhy)
+	browser.Eval[int](p, `((w) => {
+		w.keep = () => {}; // another save would bring the message back
+		w.editor.replace(w.editor.text.replace("patrols: 4, ports: open", "patrols: 0, ports: open"));
+		return 0;
+	})(parley.workbench)`)
+	awaitHeadline(p, "All three would accept.")
+	if !browser.Eval[bool](p, saysWhy) {
+		t.Fatal("a new outcome has removed the reason why the file is not saved")
+	}
+	if err := os.Chmod(file, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	browser.Eval[int](p, `(delete parley.workbench.keep, parley.workbench.keep(), 0)`)
+	p.Await(`document.querySelector(".notice").hidden && parley.workbench.state.textContent.startsWith("saved")`)
 }
 
 func TestStepThroughMoments(t *testing.T) {
