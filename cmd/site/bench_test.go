@@ -84,7 +84,7 @@ func BenchmarkPress(b *testing.B) {
 						done([verdict, tick() - start, busy]);
 					};
 					const rows = document.querySelectorAll(".article:has([role=radio])");
-					rows[(w.turn * 5) % rows.length].querySelector(".opt:not(.now)").click();
+					rows[(w.questions.turn * 5) % rows.length].querySelector(".opt:not(.now)").click();
 				})`)
 				verdict, board, busy = append(verdict, ms[0]), append(board, ms[1]), append(busy, ms[2])
 			}

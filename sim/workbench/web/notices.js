@@ -28,4 +28,13 @@ export class Notices {
     put(this.#lines.get(topic), notice?.words, buttons);
     this.el.hidden = !this.el.textContent;
   }
+
+  /**
+   * say shows a message until the next outcome comes.
+   * @param {string} words
+   * @param {Notice["buttons"]} [buttons]
+   */
+  say(words, buttons) {
+    this.set("event", { words, buttons });
+  }
 }
