@@ -62,7 +62,7 @@ func BenchmarkPress(b *testing.B) {
 			browser.Eval[int](p, `(parley.workbench.open({title: "", text: `+string(text)+`}), 0)`)
 			var verdict, board, busy []float64
 			for b.Loop() {
-				p.Await(`parley.workbench.quick && !parley.workbench.engine.first.calls.open.size`)
+				p.Await(`parley.workbench.openFile.quick && !parley.workbench.engine.first.calls.open.size`)
 				ms := browser.Eval[[]float64](p, `new Promise((done) => {
 					const w = parley.workbench, {matrix} = w.board, start = performance.now();
 					let last = start, busy = 0;

@@ -122,7 +122,7 @@ func testExercise(t *testing.T, address string) {
 	// Before the prediction, the page must not show the outcome, even after a key is pressed.
 	browser.Eval[int](p, `(document.body.dispatchEvent(new KeyboardEvent("keydown", {key: "w", bubbles: true})), 0)`)
 	leak := browser.Eval[string](p, `(async () => {
-		const {editor, quick} = parley.workbench;
+		const {editor, openFile: {quick}} = parley.workbench;
 		const before = editor.text;
 		editor.replace(before + "\n");
 		const values = await editor.ask("tries", {text: before});

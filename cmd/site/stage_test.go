@@ -29,7 +29,7 @@ func testStage(t *testing.T, address string) {
 	p.Await(`document.querySelector(".stage-steps").textContent.includes("End of the scene")`)
 	browser.Eval[int](p, `(window.isOld = true, location.reload(), 0)`)
 	p.Await(`!window.isOld && document.querySelector(".stage-steps")?.textContent.includes("End of the scene")`)
-	p.Await(`parley.workbench.quick`) // the board behind the stage has a moment for the address, too
+	p.Await(`parley.workbench.openFile.quick`) // the board behind the stage has a moment for the address, too
 	browser.Eval[int](p, `new Promise((done) => {
 		const schedule = setTimeout;
 		window.setTimeout = (write, ms) => schedule(() => (write(), done(0)), ms);

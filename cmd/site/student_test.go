@@ -75,7 +75,7 @@ func testEarlyPrediction(t *testing.T, address string) {
 		document.querySelector(".predict > .btn").click();
 		return 0;
 	})()`)
-	p.Await(`document.querySelector(".study").checkVisibility() && parley.workbench.quick !== null`)
+	p.Await(`document.querySelector(".study").checkVisibility() && parley.workbench.openFile.quick !== null`)
 	p.MustBeLegible("the task of exercise 14", ".brief, .study")
 	browser.Eval[int](p, `(document.querySelector(".brief .next").click(), 0)`)
 	p.Await(`document.querySelector(".run-tab h1")?.innerText === "1 of 2 has consented." && document.querySelector(".logs").checkVisibility()`)

@@ -71,7 +71,7 @@ window.study = async (pack, seed) => {
 
   const { engine } = workbench;
   await workbench.exercise.queue;
-  await until(() => workbench.quick && workbench.questions.busy.hidden && !engine.first.calls.open.size && !engine.second?.calls.open.size);
+  await until(() => workbench.openFile.quick && workbench.questions.busy.hidden && !engine.first.calls.open.size && !engine.second?.calls.open.size);
   await sleep(100); // the page stores the work after a pause, which is shorter
   const kept = JSON.parse(localStorage.getItem("parley.workbench")).exercises[id];
   const passed = kept.passed_files?.["talks.yaml"];
