@@ -19,7 +19,7 @@ func openGrip(p *browser.Tab, name string) {
 
 func TestTermsAreEditedAndCopiesDrawn(t *testing.T) {
 	p, _ := openEditor(t, func(string) string { return scenarios.Starter }, 1640, 800, false) // with room for the band's label
-	p.Await(isSettled + ` && !parley.workbench.editing`)
+	p.Await(isSettled + ` && !parley.workbench.views.editing`)
 	openGrip(p, "proposal")
 	enter(p, "New term", "Safe road"+kb.Tab, "")
 	enter(p, "with the value", "open, by day"+kb.Enter, `Safe road: "open, by day"`)

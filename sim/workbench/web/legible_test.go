@@ -19,7 +19,7 @@ func TestViewsAreLegible(t *testing.T) {
 		for _, width := range []int64{1440, 390} {
 			p, _ := openEditor(t, func(string) string { return string(text) }, width, 900, false)
 			const shared = ".machines, .story, .play, .bargained"
-			if !browser.Eval[bool](p, `parley.workbench.onlyRun`) {
+			if !browser.Eval[bool](p, `parley.workbench.views.onlyRun`) {
 				click(p, ".views :last-child")
 				p.MustBeLegible(file+" on Terms", shared)
 			}

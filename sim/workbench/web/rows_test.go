@@ -21,7 +21,7 @@ const isSettled = `(({isShown, isWorking}) => isShown && !isWorking)(parley.work
 func openRun(t *testing.T, text string) (*browser.Tab, string) {
 	t.Helper()
 	p, file := openEditor(t, func(string) string { return text }, 1280, 800, false)
-	if browser.Eval[bool](p, `parley.workbench.editing`) {
+	if browser.Eval[bool](p, `parley.workbench.views.editing`) {
 		press(p, "YAML")
 	}
 	click(p, ".views :first-child")
