@@ -2,6 +2,7 @@
 // All requests go to addresses that begin with the page's address.
 
 import { Stopped } from "./calls.js";
+import { afterPress } from "./presses.js";
 
 const WATCH = 700; // ms between two looks at the file
 const MOST_KEPT_ALIVE = 60000; // bytes that a browser still sends for a closed page
@@ -38,6 +39,8 @@ export class LocalEngine {
       const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
       for (let rest = "", done = false; !done;) {
         const part = await reader.read();
+        await new Promise(afterPress);
+        signal?.throwIfAborted();
         done = part.done;
         const lines = (rest + (part.value ?? "")).split("\n");
         rest = done ? "" : lines.pop();

@@ -2,6 +2,7 @@
 // not stop in time, it is started again.
 
 import { Calls, Stopped } from "./calls.js";
+import { afterPress } from "./presses.js";
 
 const STOP_TIMEOUT = 2000; // ms that an engine may take to stop
 const LONG = new Set(["run", "page", "why", "analyze", "counts", "strip-on-raft"]); // questions for the second worker
@@ -55,8 +56,8 @@ class Thread {
       for (const { message } of this.calls.open.values()) this.worker.postMessage(message);
     } else if (crashed) this.restart(true, why);
     else if (stopped) clearTimeout(this.watch);
-    else if (progress) this.calls.progress(id, JSON.parse(progress));
-    else this.calls.done(id, JSON.parse(answer));
+    else if (progress) afterPress(() => this.calls.progress(id, JSON.parse(progress)));
+    else afterPress(() => this.calls.done(id, JSON.parse(answer)));
   }
 
   ask(name, data, onProgress) {
