@@ -227,3 +227,20 @@ func TestNodesWithNewDisksStayStalledWithoutALeader(t *testing.T) {
 		}
 	}
 }
+
+func TestATimeWithoutALeaderIsShownAlthoughOneFollows(t *testing.T) {
+	f := filmOf(play(t, "talks.yaml", []byte(threeCapitals+`
+  - {at: 1d, crash: east, for: 3d}
+  - {at: 1d, wipe: west, for: 1d}
+machines: {settle_within: 10s}
+`)))
+	var got []string
+	for _, s := range f.Course.Spans {
+		if slices.Contains(s.Words, "no leader") {
+			got = append(got, fmt.Sprint(s.Lanes, terms.Duration(s.From-f.StartsAt), terms.Duration(s.To-f.StartsAt)))
+		}
+	}
+	if want := []string{"[1] 2d 4d", "[2] 2d 4d"}; !slices.Equal(got, want) {
+		t.Errorf("the times without a leader are %q, want %q", got, want)
+	}
+}

@@ -1,6 +1,7 @@
 package page
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -88,6 +89,12 @@ func (p *plotter) addStalls() {
 	for _, s := range faults {
 		times = append(times, s.To)
 	}
+	for _, s := range p.Spans {
+		if s.Kind == spanLeader {
+			times = append(times, s.From)
+			orders[s.From] = cmp.Or(orders[s.From], s.FromOrder)
+		}
+	}
 	slices.Sort(times)
 	all := states{p, map[string]int{}}
 	var able []int
@@ -96,14 +103,14 @@ func (p *plotter) addStalls() {
 			able = list
 		}
 		var now []span
-		staysLeaderless := at < p.run.EndsAt && p.staysLeaderless(at)
+		isLeaderless := at < p.run.EndsAt && p.isLeaderless(at)
 		for c := range p.run.Capitals {
 			isTold := func(s span) bool { return s.From <= at && (at < s.To || s.Open) && slices.Contains(s.Lanes, c) }
 			switch {
 			case slices.ContainsFunc(faults, isTold):
 			case able != nil && !slices.Contains(able, c):
 				now = append(now, span{Kind: spanStalled, Lanes: []int{c}, Words: []string{"no quorum"}})
-			case staysLeaderless: // the nodes are connected, but too few may vote, as after lost disks
+			case isLeaderless: // the nodes are connected, but too few may vote, as after lost disks
 				now = append(now, span{Kind: spanStalled, Lanes: []int{c}, Words: []string{"no leader"}})
 			}
 		}
@@ -135,11 +142,11 @@ func (p *plotter) trimStallsOf(lanes []int, at int64, order int) {
 	}
 }
 
-// staysLeaderless reports whether the last leader of a run has gone by a time.
-func (p *plotter) staysLeaderless(at int64) bool {
+// isLeaderless reports whether no node leads after all that happens at a time, in a run that has leaders.
+func (p *plotter) isLeaderless(at int64) bool {
 	led := func(s span) bool { return s.Kind == spanLeader }
-	leadsLater := func(s span) bool { return led(s) && (s.Open || s.To > at) }
-	return slices.ContainsFunc(p.Spans, led) && !slices.ContainsFunc(p.Spans, leadsLater)
+	leadsThen := func(s span) bool { return led(s) && s.From <= at && (s.Open || s.To > at) }
+	return slices.ContainsFunc(p.Spans, led) && !slices.ContainsFunc(p.Spans, leadsThen)
 }
 
 // course returns the course of the conference so far. The caller holds mu.
