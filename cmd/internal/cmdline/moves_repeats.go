@@ -1,6 +1,7 @@
 package cmdline
 
 import (
+	"flag"
 	"fmt"
 	"slices"
 	"strconv"
@@ -26,12 +27,24 @@ func warnOfRepeats(app *cli.App, args []string) {
 		if _, addsUp := f.(*cli.StringSliceFlag); addsUp {
 			continue
 		}
-		for _, name := range f.Names() { // package cli refuses a mix of a flag's names
+		for _, name := range f.Names() { // checkAliases refuses a mix of a flag's names
 			if warning := repeatWarning(name, given[name]); warning != "" {
 				fmt.Fprintf(app.ErrWriter, "parley: warning: %s", warning)
 			}
 		}
 	}
+}
+
+// checkAliases refuses a flag that was given under two names, such as --as and --by. Package cli would too, less clearly.
+func checkAliases(cmd *cli.Command, set *flag.FlagSet) error {
+	isGiven := map[string]bool{}
+	set.Visit(func(f *flag.Flag) { isGiven[f.Name] = true })
+	for _, f := range cmd.Flags {
+		if names := console.Those(f.Names(), func(name string) bool { return isGiven[name] }); len(names) > 1 {
+			return console.Usagef("%s: --%s and --%s are the same flag; use only one of them", cmd.Name, names[0], names[1])
+		}
+	}
+	return nil
 }
 
 func flagNamed(cmd *cli.Command, name string) cli.Flag {
@@ -74,10 +87,10 @@ func repeatWarning(name string, values []string) string {
 	}
 	warning := fmt.Sprintf("--%s is repeated; ignoring %s, and using only %q",
 		name, console.And(console.NamesOf(ignored, strconv.Quote)), last)
-	if name == "as" {
+	if name == "as" || name == "by" {
 		capitals := strings.FieldsFunc(strings.Join(values, ","), func(r rune) bool { return r == ',' })
 		list := console.QuoteJoined(",", console.Unique(capitals)...)
-		warning += "\nTo act for several capitals, list them: --as " + list
+		warning += "\nTo act for several capitals, list them: --" + name + " " + list
 	}
 	return warning
 }

@@ -2,9 +2,7 @@ package connect
 
 import (
 	"os"
-	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/urfave/cli/v2"
 
@@ -21,7 +19,7 @@ func TargetOrDefault(c *cli.Context) (Target, error) {
 	if err != nil || who.Data != "" || who.API != "" || who.Identity != "" {
 		return who, err
 	}
-	switch all := ConferencesAtHome(); {
+	switch all := console.ConferencesAtHome(); {
 	case len(all) == 1:
 		who.Data = all[0]
 	case len(all) > 1:
@@ -43,24 +41,11 @@ func isRunning(folder string) bool {
 	})
 }
 
-// ConferencesAtHome lists the conferences in DataHome, except unfinished ones and those that --fresh has replaced.
-func ConferencesAtHome() (folders []string) {
-	entries, _ := os.ReadDir(console.DataHome)
-	for _, x := range entries {
-		folder := filepath.Join(console.DataHome, x.Name())
-		isSetAside := strings.HasPrefix(x.Name(), ".") || strings.Contains(x.Name(), ".old-")
-		if !isSetAside && host.IsConference(folder) {
-			folders = append(folders, folder)
-		}
-	}
-	return folders
-}
-
 // DataFlag returns what a command needs at its end to reach a conference. That is nothing for the one in
 // PARLEY_DATA, and for the only one in DataHome.
 func DataFlag(folder string) string {
 	flag := " --data " + child.Quote(folder)
-	all := ConferencesAtHome()
+	all := console.ConferencesAtHome()
 	saved, err := LoadContexts()
 	isNamed := err != nil || saved.Current != "" || os.Getenv("PARLEY_CONTEXT") != ""
 	if exported := os.Getenv("PARLEY_DATA"); exported != "" { // it overrides a context

@@ -5,17 +5,17 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/scenarios"
 )
-
-const KeepCommand = "parley record --keep typed.yaml"
 
 // CheckNoRecord returns an error that leads to a scenario, if a path is the folder of a conference or a backup.
 func CheckNoRecord(path string) error {
-	const message = "%s is %s, not a scenario. To convert it, run: " + KeepCommand + " %s"
+	const message = "%s is %s, not a scenario. To convert it, run: " + console.KeepCommand + " %s"
 	switch {
 	case path != "" && host.IsConference(path):
 		return fmt.Errorf(message, path, "a cluster's data directory", "--data "+child.Quote(path))
@@ -48,6 +48,17 @@ func warnOfUnplayedScript(e *console.Env, path string) {
 	if _, own, _ := host.Scenario(folder); own == filepath.Clean(path) {
 		e.PrintErr("warning: the cluster did not run the script in %s. "+
 			"To save the cluster's actual moves as a scenario, run: %s --data %s",
-			path, KeepCommand, child.Quote(folder))
+			path, console.KeepCommand, child.Quote(folder))
+	}
+}
+
+// hintAtCluster says how to use the cluster's moves, if a name is no scenario and so may be one of the cluster's plans.
+func hintAtCluster(e *console.Env, names []string) {
+	isUnknown := func(name string) bool {
+		_, err := os.Stat(name)
+		return err != nil && name != "-" && !console.IsYAML(name) && !slices.Contains(scenarios.All(), name)
+	}
+	if slices.ContainsFunc(names, isUnknown) && console.HasCluster() {
+		e.PrintErr("%s", console.KeepHint)
 	}
 }

@@ -364,13 +364,20 @@ func (in *input) valueOf(s *scenarios.Scenario, t *terms.Term, item string) (ter
 		return terms.Choice(item), nil
 	}
 	charter := s.Charter
-	if !reflect.DeepEqual(charter.Term(t.ID), t) { // a setting, such as a window, is read like a term
+	isSetting := !reflect.DeepEqual(charter.Term(t.ID), t)
+	if isSetting { // a setting, such as a window, is read like a term
 		charter.Terms = []terms.Term{*t}
 	}
 	words := scenarios.NewWords(&charter, s.Plans)
 	words.Doubt = func(warning string) { in.doubts = append(in.doubts, "--vary "+in.keys[0]+": "+warning) }
-	words.File = func() []byte { return []byte(in.file) }
-	return words.Value("", t.ID, item)
+	if !isSetting { // with the file, an error advises declaring the value under "terms"
+		words.File = func() []byte { return []byte(in.file) }
+	}
+	value, err := words.Value("", t.ID, item)
+	if err != nil && isSetting && t.ID == procedureKey {
+		err = fmt.Errorf("%w\n%s", err, procedureHint)
+	}
+	return value, err
 }
 
 // Warnings names the values of --vary that may be read otherwise than they were meant, as 5.000 is.

@@ -17,6 +17,13 @@ const (
 	windowKey    = "window"
 )
 
+const procedureHint = `Each value must name one of the file's procedures. To compare voting rules,
+define them under "procedures" instead of "procedure", for example:
+  procedures:
+    majority: {rule: majority, window: 5d}
+    unanimous: {rule: unanimous, window: 5d}
+Then give each plan one of them, as in "procedure: majority".`
+
 // procedureInputs returns the inputs for the procedure of the i-th plan, and for its window. A term
 // with the same name keeps its key.
 func procedureInputs(s *scenarios.Scenario, i int) []*input {

@@ -82,7 +82,7 @@ func capitalsToRestore(c *cli.Context) ([]*host.Config, error) {
 // missingTarget returns the error for a restore without --data. A restore replaces records, so it only suggests a target.
 func missingTarget(c *cli.Context) error {
 	const problem = "restore: missing cluster directory; specify one with --data DIR"
-	clusters := connect.ConferencesAtHome()
+	clusters := console.ConferencesAtHome()
 	if len(clusters) == 0 {
 		return console.Usagef(problem)
 	}

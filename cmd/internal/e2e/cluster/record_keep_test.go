@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
 	"github.com/parley-sim/parley/cmd/internal/notes"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
@@ -54,8 +54,8 @@ func TestTheLostVetoIsKept(t *testing.T) {
 	want(0, "record --keep stopped.yaml", "3 moves and 1 fault", "entered while nodes were stopped")
 	want(0, "record before --keep backup.yaml", "1 move and 0 faults", "backups contain only committed moves")
 	for _, command := range []string{"why", "view --no-open", "import"} {
-		want(2, command+" before", "is a backup", inputs.KeepCommand+" before")
-		want(2, command+" "+folder, inputs.KeepCommand+" --data "+folder)
+		want(2, command+" before", "is a backup", console.KeepCommand+" before")
+		want(2, command+" "+folder, console.KeepCommand+" --data "+folder)
 	}
 	want(0, "why "+folder+"/scenario.yaml", "did not run the script")
 
