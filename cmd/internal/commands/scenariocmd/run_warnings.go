@@ -19,13 +19,17 @@ import (
 const mostWarnings = 3
 
 // printWarnings prints the first of a file's warnings, since one of them can explain a failed expectation.
-func printWarnings(e *console.Env, file string, all []scenarios.Problem) {
-	for _, w := range all[:min(len(all), mostWarnings)] {
+func printWarnings(e *console.Env, run *report.Run, all []scenarios.Problem) {
+	file, shown := run.Scenario.File, min(len(all), mostWarnings)
+	if len(run.Vote) > 0 { // parley check would list the warnings about the file's own vote
+		shown = len(all)
+	}
+	for _, w := range all[:shown] {
 		e.PrintErr("warning: %s", w)
 	}
-	if len(all) > mostWarnings {
+	if len(all) > shown {
 		e.PrintErr(`%s has %s; run "parley check %s" for the full list`,
-			file, text.Count(len(all)-mostWarnings, "more warning"), child.Quote(file))
+			file, text.Count(len(all)-shown, "more warning"), child.Quote(file))
 	}
 }
 
