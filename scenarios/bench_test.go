@@ -49,3 +49,20 @@ func BenchmarkNames(b *testing.B) {
 	}
 	b.ReportMetric(float64(took[1])/float64(took[0]), "names/ids")
 }
+
+// BenchmarkUntimedSteps reads 2,000 and 20,000 steps without a time, in turn. The ratio should be at most 12.
+func BenchmarkUntimedSteps(b *testing.B) {
+	const head = "capitals: [a, b, c]\nprocedure: {window: 20d}\nscript:\n- {propose: p, set: {x: 1}, by: a}\n"
+	var took [2]time.Duration
+	for b.Loop() {
+		for i, steps := range []int{2_000, 20_000} {
+			file := []byte(head + strings.Repeat("- {consent: p, by: b}\n", steps-1))
+			began := time.Now()
+			if _, err := Parse("-", file); err != nil {
+				b.Fatal(err)
+			}
+			took[i] += time.Since(began)
+		}
+	}
+	b.ReportMetric(float64(took[1])/float64(took[0]), "long/short")
+}

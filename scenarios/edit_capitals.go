@@ -63,5 +63,5 @@ func (l *Places) editedCapitals(edits []Edit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return Locate("", []byte(text)).Edited(edits...)
+	return Locate("", []byte(text)).literal().Edited(edits...)
 }

@@ -108,6 +108,10 @@ func (p *parser) stage(v value, name string) terms.Stage {
 	if x, given := v.get("members"); given {
 		s.Members = p.someVoters(x)
 	}
+	if veto, given := v.get("veto"); given && !v.has("rule") {
+		p.problem(veto.key, child(v.path, "rule"), "add a rule, such as rule: majority",
+			`"veto" requires "rule", because a unanimous vote gives every member a veto`)
+	}
 	x := p.need(v, "rule", `a voting rule, such as "rule: unanimous" or "rule: majority"`)
 	s.Rule = p.rule(x)
 	if v.has("veto") {

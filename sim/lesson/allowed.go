@@ -93,10 +93,16 @@ func (s *submission) givenWithFreeValues(keys ...string) *scenarios.Scenario {
 	name := s.lesson.Edit
 	given, _ := scenarios.ReadDocument(name, s.lesson.Files[name]) // both files were parsed before
 	mine, _ := scenarios.ReadDocument(name, s.files[name])
+	places := scenarios.Locate(name, s.files[name])
+	isShort := places.Literal() != places
 	var edits []scenarios.Edit
 	for _, part := range slices.Concat(s.lesson.Parts, keys) {
-		switch path := strings.Split(part, "/"); {
+		path := strings.Split(part, "/")
+		long, isInLongForm := places.Written(path...)
+		switch {
 		case len(path) == 1 && part != namedRules && !slices.Contains(keys, part):
+		case isShort && isInLongForm:
+			edits = append(edits, scenarios.Edit{Path: path, Values: []string{long.YAML}})
 		case valueAt(mine, path) != nil:
 			edits = append(edits, scenarios.Edit{Path: path, Values: []string{oneLine(valueAt(mine, path))}})
 		case valueAt(given, path) != nil:

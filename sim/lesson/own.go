@@ -76,6 +76,13 @@ func unpackFile(path string) (*lessons.Lesson, error) {
 	return s.Exercise()
 }
 
+// implies reports whether a file is short, and its long form has a path.
+func implies(file []byte, path []string) bool {
+	places := scenarios.Locate("", file)
+	_, found := places.Written(path...)
+	return found && places.Literal() != places
+}
+
 // checkNames returns an error if an exercise allows changes to something that its scenario cannot
 // have. Such a slip would fail right answers.
 func checkNames(l *lessons.Lesson) error {
@@ -92,7 +99,7 @@ func checkNames(l *lessons.Lesson) error {
 		case len(path) == 1 && !slices.Contains(known, part) && part != oneProcedure:
 			return fmt.Errorf(`%s: unknown part %q in "parts" (available: %s, or a path such as plans/truce/terms). `+
 				`Groups are included in "capitals"`, lessons.File, part, strings.Join(known, ", "))
-		case len(path) > 2 && valueAt(start, path[:len(path)-1]) == nil:
+		case len(path) > 2 && valueAt(start, path[:len(path)-1]) == nil && !implies(l.Files[l.Edit], path[:len(path)-1]):
 			return fmt.Errorf(`%s: path %q in "parts" does not exist in %s. Use that file's keys, as in plans/truce/terms`,
 				lessons.File, part, l.Edit)
 		}

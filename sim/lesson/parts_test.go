@@ -38,3 +38,17 @@ func TestAFreePartChangesWhatNamesIt(t *testing.T) {
 		}
 	}
 }
+
+func TestAFreePathReachesAPlanThatItsProposalDefines(t *testing.T) {
+	const short = "capitals: [a, b, c]\nscript: [{propose: p, terms: {x: 1}, lasts: 9d, by: a}, {consent: p, by: b}]\n"
+	l := &lessons.Lesson{Edit: "talks.yaml", Parts: []string{"plans/p/lasts"}, Files: map[string][]byte{"talks.yaml": []byte(short)}}
+	for change, want := range map[[2]string]bool{
+		{"9d", "20d"}:                      true,
+		{"{consent", "{at: 1min, consent"}: true,
+		{"x: 1", "x: 2"}:                   false,
+	} {
+		if got := lesson.Allows(l, strings.Replace(short, change[0], change[1], 1)); got != want {
+			t.Errorf("the change %q is allowed: %t", change, got)
+		}
+	}
+}

@@ -15,10 +15,10 @@ expect:
   - {elections: 3..1} # error: expect[13].elections: invalid range: 3 is greater than 1
   - {elections: some} # error: expect[14].elections: "some" is not a whole number
   - {outcom: adopted} # error: expect[15]: incomplete expectation; add a term or one of these keys: refused, recorded … did you mean "outcome"?
-  - {outcome: adopted} # error: expect[16]: incomplete expectation; add a term or one of these keys: refused, recorded, pledged
+  - {version: 1} # error: expect[16]: incomplete expectation; add a term or one of these keys: refused, recorded, pledged
   - {leader: kyiv, elections: 1} # error: expect[17]: cannot test both "leader" and "elections" in one mapping
   - {leader: kyiv, at: 1d..2d} # error: an expectation needs a single time, not a range
   - {leader: kyiv, at: 31d} # error: expect[19].at: this time is 31d after the start, beyond the run's horizon (30d); use an earlier
-  - adopted # error: expect[20]: an expectation must be a mapping
+  - hello # error: expect[20]: an expectation must be a mapping
   - {refused: veto, within: 3d} # error: expect[21].within: unknown key "within" in an expectation with "refused" (available:
   - {plan: peace, outcome: adopted, not: never} # error: expect[22].not: expected true or false, got "never"

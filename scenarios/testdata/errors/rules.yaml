@@ -29,7 +29,7 @@ capitals: {london: , paris: , kyiv: , moscow: , ankara: }
 rules: {a: {weight: 3}} # error: rules.a.of: "of" is missing or empty; expected a weight name such as "votes", defined for each capital with
 ---
 procedures:
-  a: {} # error: procedures.a: a procedure must be a mapping with "rule" or "stages"; use a: {rule: unanimous, window: 7d}
+  a: # error: procedures.a: a procedure must be a mapping with "rule" or "stages"; use a: {rule: unanimous, window: 7d}
   b: {stages: []} # error: procedures.b.stages: a procedure needs at least one stage
   c: {stages: [{members: [london, paris], rule: {yes: 3}}]} # error: c.stages[0].rule: in stage "1": the rule (3 or more consent) can never be met
   d: {stages: [{members: [london], rule: {consent_of: paris}}]} # error: d.stages[0].rule: in stage "1": consent_of lists paris, which is not a voting member

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/analysis/why"
 )
 
@@ -26,6 +27,27 @@ script:
 		}
 		if f := a.Flips[0]; f.Changes[0].Where.Line != 8 || len(f.Crosses) != len(f.Changes[0].Capitals) {
 			t.Errorf("%s: the change must remove line 8 and overrule each capital: %+v", who, f)
+		}
+	}
+}
+
+func TestTheEditsOfAShortFileApplyToItsOwnText(t *testing.T) {
+	const file = `capitals: [arna, belo, cusk]
+script:
+  - {at: day 1, propose: truce, terms: {line: river}, by: arna}
+  - {consent: truce, by: belo}
+  - {object: truce, by: belo}
+  - {consent: truce, by: cusk}
+`
+	a := explain(t, testPlayer{t: t}, file, why.Options{Limit: 50})
+	if len(a.Flips) < 2 {
+		t.Fatalf("want changes of the script and of the rule, got %q", flipsOf(a))
+	}
+	for _, f := range a.Flips {
+		text := editByHand(t, file, f.Changes)
+		parse(t, text)
+		if left := scenarios.Locate("", []byte(text)).EditsTo(f.File); len(left) > 0 {
+			t.Errorf("the edits give\n%s\nbut this was played:\n%s", text, f.File)
 		}
 	}
 }

@@ -136,7 +136,7 @@ func (f *changeFinder) aliasedParts(text string) map[string]bool {
 		for i, key := range keysOf(d) {
 			walk(d.Items[i], append(path, key))
 		}
-		if at, found := f.options.Places.At(path...); found && len(d.Items) == 0 && len(path) > 0 {
+		if at, found := f.options.Places.Literal().At(path...); found && len(d.Items) == 0 && len(path) > 0 {
 			if first, repeated := seen[at]; repeated {
 				parts[first], parts[path[0]] = true, true
 			}
@@ -144,5 +144,8 @@ func (f *changeFinder) aliasedParts(text string) map[string]bool {
 		}
 	}
 	walk(f.document(), nil)
+	if parts["script"] && f.options.Places.Literal() != f.options.Places { // its proposals can define plans
+		parts["plans"] = true
+	}
 	return parts
 }
