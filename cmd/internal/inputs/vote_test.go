@@ -49,6 +49,7 @@ func TestVoteFlagsGiveTheEditedFile(t *testing.T) {
 	const reaction = "  - {when: {recorded: propose}, after: 1h..3d, consent: truce, by: south}\n"
 	scripts := []string{
 		"plans: {truce: {terms: {buffer: 20 km}}}\nscript:\n  - {at: day 1, propose: truce, by: north}\n" + reaction,
+		"script:\n  - {propose: truce, terms: {buffer: 20 km}, by: north}\n" + reaction,
 	}
 	for seed := range uint64(80) {
 		random := rand.New(rand.NewPCG(seed, 0))
@@ -69,6 +70,10 @@ func TestVoteFlagsGiveTheEditedFile(t *testing.T) {
 			keys[key] = pick(values[key]...)
 		}
 		own := file(keys)
+		if script == scripts[1] && random.IntN(2) == 0 { // the default vote
+			layout, keys = layouts[0], map[string]string{"rule": "unanimous", "window": "5d"}
+			own = sourceOf(t, head+script)
+		}
 		var flags []string
 		for _, i := range random.Perm(3)[random.IntN(3):] {
 			key := voteKeys[i]
