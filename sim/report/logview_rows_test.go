@@ -1,6 +1,7 @@
 package report_test
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -91,6 +92,39 @@ expect: [{node: bob, role: candidate}]`)
 		run.Report.On = on
 		if got := text(t, run, wideRows); strings.Contains(got, "parley log") != want {
 			t.Errorf("on %s:\n%s", on, got)
+		}
+	}
+}
+
+func TestOnlyAClusterRunSaysThatATimeoutIsATransfer(t *testing.T) {
+	run := playOnMachines(t, "capitals: [ann, bob, cy]\nscript: [{at: day 1, timeout: bob}]")
+	for on, want := range map[string]bool{string(sim.Virtual): false, "cluster": true} {
+		run.Report.On = on
+		if got := text(t, run, wideRows); strings.Contains(got, "leadership transfer") != want {
+			t.Errorf("on %s:\n%s", on, got)
+		}
+	}
+}
+
+func TestACutOffLeaderIsNotDenied(t *testing.T) {
+	run := playOnMachines(t, `capitals: [ann, bob, cy]
+script: [{at: day 1, isolate: ann, settle: false}]
+expect: [{leader: ann}]`)
+	if got := text(t, run, wideRows); !strings.Contains(got, "there is no Raft leader that reaches a quorum") {
+		t.Error(got)
+	}
+}
+
+func TestAFailedRaftTestIsWarnedOfAnUnsettledRepair(t *testing.T) {
+	for logs, want := range map[string]bool{"equal": true, "prefix": false} {
+		run := playOnMachines(t, `capitals: [ann, bob, cy]
+script:
+  - {at: day 1, isolate: cy, for: 2d, settle: false}
+  - {at: day 2, say: Hello, by: ann}
+expect: [{logs: `+logs+`}]`)
+		warnings, _ := report.Warnings(run, nil)
+		if got := fmt.Sprint(warnings); strings.Contains(got, "when this fault ends") != want {
+			t.Errorf("%s: got the warnings %s", logs, got)
 		}
 	}
 }

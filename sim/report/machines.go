@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -59,6 +60,10 @@ func nodeNotes(run *Run) (lines []Line) {
 	}
 	if r.NotPlayed > 0 {
 		say("Skipped %s because this run has no nodes. To inject faults, omit --on direct.", text.Count(r.NotPlayed, "fault"))
+	}
+	isTimeout := func(it sim.Item) bool { return isPlayedFault(&it, scenarios.FaultTimeout) }
+	if r.On == string(sim.Cluster) && slices.ContainsFunc(r.Timeline, isTimeout) {
+		say("On real processes, a timeout is played as a leadership transfer, which first brings the node up to date.")
 	}
 	if r.Unseeded {
 		say("Raft could not be seeded, so elections may differ between replays. To fix this, set GODEBUG=randseednop=0.")
