@@ -71,6 +71,7 @@ func TestAWrongAddedStepIsShownAsItWasWritten(t *testing.T) {
 	for step, want := range map[string]string{
 		"{at: 1d, crash: nroth}":                          "--with:2:17: crash: unknown capital",
 		"{at: 1d, carsh: north}":                          `did you mean "crash"?`,
+		"{time: 1d, crash: north}":                        `did you mean "at"?`,
 		"{crash: north}":                                  "--with:2:1: the step needs a time",
 		"{at: 1d, crash: north":                           "expected a single step on one line",
 		"{at: 1d, crash: north}, {at: 2d, crash: south}":  "expected a single step on one line",

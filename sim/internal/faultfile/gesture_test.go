@@ -3,6 +3,7 @@ package faultfile
 import (
 	"errors"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -125,6 +126,47 @@ func TestTypedTimes(t *testing.T) {
 		{restarted, Gesture{Do: TypeFor, Typed: "3d"}, "at: 2d, crash: a; at: 5d, restart: a"},
 		{"at: 4d, restart: a; " + endless, Gesture{Do: TypeFor, Step: 1, Typed: "3d"}, "at: 5d, restart: a; " + endless},
 	})
+}
+
+func TestGesturesTreatAShortFileAsItsLongForm(t *testing.T) {
+	const short = `capitals: [a, b, c]
+script:
+  - {propose: deal, set: {line: river}, by: a}
+  - {crash: c, for: 1d}
+  - {consent: deal, by: b}
+expect: adopted
+`
+	const long = `format: 2
+capitals: [a, b, c]
+procedure: {rule: unanimous, window: 5d}
+plans: {deal: {terms: {line: river}}}
+script:
+  - {at: day 1, propose: deal, by: a}
+  - {at: day 1 00:01, crash: c, for: 1d}
+  - {at: day 1 00:02, consent: deal, by: b}
+`
+	after := func(text string, g Gesture) []any {
+		c, err := stepsOf(t, text).Apply(g)
+		if err != nil {
+			t.Fatalf("%+v: %v in\n%s", g, err, text)
+		}
+		facts := []any{c.Scenario.Charter, c.Scenario.Plans[0].Draft}
+		for _, step := range c.Scenario.Script {
+			facts = append(facts, step.Text)
+		}
+		return facts
+	}
+	for _, g := range []Gesture{
+		{Do: Remove}, {Do: Remove, Step: 1}, {Do: TypeAt, Step: 1, Typed: "2d"}, {Do: TypeAt, Step: 2, Typed: "9d"},
+		{Do: TypeFor, Step: 1, Typed: "10s"}, {Do: Turn, Step: 2, Verb: "veto"}, gesture(Add, "crash", "a"),
+		amendment(Add, "line", "hills"), gesture(Turn, "propose", "b"),
+		{Do: Window, Plan: "deal", Stage: "1"}, {Do: Rule, Plan: "deal", Stage: "1", Typed: "majority"},
+		{Do: Member, Plan: "deal", Stage: "1", Typed: "c"},
+	} {
+		if got, want := after(short, g), after(long, g); !reflect.DeepEqual(got, want) {
+			t.Errorf("%+v: got %v, want %v", g, got, want)
+		}
+	}
 }
 
 func TestRemove(t *testing.T) {
