@@ -13,7 +13,13 @@ func (l *Places) EditsTo(text string) []Edit {
 	if l == nil || l.root.pairs() == nil || to.pairs() == nil {
 		return nil
 	}
-	return l.mappingEdits(nil, l.root, to)
+	return differ{Places: l, replacesSteps: true}.mappingEdits(nil, l.root, to)
+}
+
+// differ finds the edits that turn the tree of a file into another.
+type differ struct {
+	*Places
+	replacesSteps bool // a step that gains a key is replaced, since a reader takes an addition there for a new step
 }
 
 // exactPair returns the entry of a mapping that has a key in the same spelling.
@@ -31,7 +37,7 @@ func (n *node) keysNotIn(other *node) []string {
 
 func below(path []string, key string) []string { return append(slices.Clip(path), key) }
 
-func (l *Places) mappingEdits(path []string, from, to *node) (edits []Edit) {
+func (l differ) mappingEdits(path []string, from, to *node) (edits []Edit) {
 	for i, e := range to.entries {
 		if old, found := from.exactPair(e.key); found {
 			edits = append(edits, l.valueEdits(below(path, e.key), old, e)...)
@@ -46,12 +52,14 @@ func (l *Places) mappingEdits(path []string, from, to *node) (edits []Edit) {
 	return edits
 }
 
-func (l *Places) valueEdits(path []string, old, now entry) []Edit {
+func (l differ) valueEdits(path []string, old, now entry) []Edit {
 	from, to := old.value, now.value
 	isScript := len(path) == 1 && strings.EqualFold(path[0], "script")
+	isStep := len(path) == 2 && strings.EqualFold(path[0], "script")
 	switch {
 	case from == to:
 		return nil
+	case isStep && l.replacesSteps && len(to.entries) > len(from.entries):
 	case old.alias, from.kind != to.kind, len(from.entries) == 0, len(to.entries) == 0:
 	case from.kind == list && (isScript || len(from.entries) == len(to.entries) && from.entries[0].value.kind == mapping):
 		return l.listEdits(path, from.entries, to.entries)
@@ -70,7 +78,7 @@ func (l *Places) valueEdits(path []string, old, now entry) []Edit {
 }
 
 // canEditKeys reports whether a mapping can become another key by key. Otherwise it is replaced.
-func (l *Places) canEditKeys(from, to *node) bool {
+func (l differ) canEditKeys(from, to *node) bool {
 	if len(from.keysNotIn(to)) > 0 || slices.ContainsFunc(from.entries, func(e entry) bool { return e.merged }) {
 		return false
 	}
@@ -78,7 +86,7 @@ func (l *Places) canEditKeys(from, to *node) bool {
 	return len(from.entries) == len(to.entries) || hasBraces || !from.flow && !l.keepsLines
 }
 
-func (l *Places) listEdits(path []string, from, to []entry) (edits []Edit) {
+func (l differ) listEdits(path []string, from, to []entry) (edits []Edit) {
 	for i := 0; i < len(from) || len(to) > 0; {
 		item, surplus := below(path, strconv.Itoa(i)), len(to)-len(from[i:])
 		switch {

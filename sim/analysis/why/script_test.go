@@ -32,22 +32,25 @@ script:
 }
 
 func TestTheEditsOfAShortFileApplyToItsOwnText(t *testing.T) {
-	const file = `capitals: [arna, belo, cusk]
+	const story = `capitals: [arna, belo, cusk]
 script:
   - {at: day 1, propose: truce, terms: {line: river}, by: arna}
   - {consent: truce, by: belo}
-  - {object: truce, by: belo}
+  - {OBSTACLE}
   - {consent: truce, by: cusk}
 `
-	a := explain(t, testPlayer{t: t}, file, why.Options{Limit: 50})
-	if len(a.Flips) < 2 {
-		t.Fatalf("want changes of the script and of the rule, got %q", flipsOf(a))
-	}
-	for _, f := range a.Flips {
-		text := editByHand(t, file, f.Changes)
-		parse(t, text)
-		if left := scenarios.Locate("", []byte(text)).EditsTo(f.File); len(left) > 0 {
-			t.Errorf("the edits give\n%s\nbut this was played:\n%s", text, f.File)
+	for _, obstacle := range []string{"object: truce, by: belo", "crash: cusk, for: 6d", "amend: truce, set: {line: hill}, by: arna"} {
+		file := strings.Replace(story, "OBSTACLE", obstacle, 1)
+		a := explain(t, testPlayer{t: t}, file, why.Options{Limit: 50})
+		if len(a.Flips) == 0 {
+			t.Errorf("%s: found no change", obstacle)
+		}
+		for _, f := range a.Flips {
+			text := editByHand(t, file, f.Changes)
+			parse(t, text)
+			if left := scenarios.Locate("", []byte(text)).EditsTo(f.File); len(left) > 0 {
+				t.Errorf("the edits give\n%s\nbut this was played:\n%s", text, f.File)
+			}
 		}
 	}
 }
