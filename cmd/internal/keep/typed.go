@@ -198,11 +198,12 @@ func (t *Typed) script(withVersions bool) (lines []string) {
 		if at := a.at.Sub(c.Start); a.fault != nil {
 			step = fault(a.fault, at)
 		} else {
-			step = scripted(a.meant(withVersions || hasLostText[a.move.Plan]), at, c.Zone)
-			if a.entry == nil && a.move.Verb == terms.VerbAmend {
+			isLost := a.entry == nil // its node may not have had the version that it names
+			step = scripted(a.meant(withVersions || isLost || hasLostText[a.move.Plan]), at, c.Zone)
+			if isLost && a.move.Verb == terms.VerbAmend {
 				hasLostText[a.move.Plan] = true
 			}
-			step.add("retry", only(a.entry == nil, "false"))
+			step.add("retry", only(isLost, "false"))
 		}
 		lines = append(lines, "- "+step.String())
 	}

@@ -221,6 +221,24 @@ func TestWhatAScriptCannotExpressIsLeftOut(t *testing.T) {
 	}
 }
 
+func TestALostMoveKeepsItsVersion(t *testing.T) {
+	for _, verb := range []terms.Verb{terms.VerbAmend, terms.VerbConsent, terms.VerbVeto} {
+		y := newTypist(t)
+		y.do(terms.Move{Capital: "a", Verb: terms.VerbPropose, Plan: "dam"})
+		y.do(terms.Move{Capital: "a", Verb: terms.VerbAmend, Plan: "dam", Version: 1, Drop: []string{"flow"}})
+		m := &terms.Move{Capital: "b", Verb: verb, Plan: "dam", Version: 2}
+		if verb == terms.VerbAmend {
+			m.Set = y.s.Plan("dam").Draft.Terms
+		}
+		lost := notes.Note{Length: uint64(len(y.record)), Time: y.now, Move: m, Down: []string{"b"}}
+		text := kept(t, y.record, lost).Text(false)
+		parsed(t, text)
+		if !strings.Contains(text, "version: 2, retry: false") {
+			t.Errorf("%s has lost its version:\n%s", verb, text)
+		}
+	}
+}
+
 func TestTheFirstDifferenceIsNamed(t *testing.T) {
 	for want, lost := range map[string]notes.Note{
 		"": {Move: &terms.Move{Verb: terms.VerbVeto}, Down: []string{"b"}},
