@@ -48,7 +48,8 @@ func TestTheLostVetoIsKept(t *testing.T) {
 	want(0, "record --keep typed.yaml"+wait, "typed.yaml with 2 moves and 1 fault. When simulated, the outcome matches the cluster's.")
 	want(0, "why typed.yaml", "a partition kept Moscow's veto from counting")
 	want(2, "record --keep typed.yaml", "already exists")
-	want(3, "object truce --as moscow --wait 2s", "NOT RECORDED", "The vote on truce has closed")
+	want(3, "object truce --as moscow --wait 2s", "NOT RECORDED",
+		"The move will not be retried automatically. The vote on truce has closed")
 	want(0, "down")
 	want(3, "abstain truce --as kyiv")
 	want(0, "record --keep stopped.yaml", "3 moves and 1 fault", "entered while nodes were stopped")
