@@ -72,6 +72,8 @@ type mark struct {
 
 	Wait int `json:"wait,omitempty"` // a number that the two marks of a delayed move share
 
+	Version int `json:"version,omitempty"` // of the plan, if a move that was given up names one
+
 	GivenUp     bool `json:"givenUp,omitempty"` // the move does not wait
 	Unseen      bool `json:"unseen,omitempty"`  // its node lacked the text when it was due
 	Refused     bool `json:"refused,omitempty"`
@@ -314,6 +316,7 @@ func (p *plotter) addMarks(w report.Words) {
 			next.Kind, next.At, next.To, next.Open = markWaiting, int64(cmp.Or(m.First, item.At)), p.run.EndsAt, true
 			if m.GivenUp && m.Index == 0 {
 				next.GivenUp, next.To, next.Open = true, 0, false
+				next.Version = m.Version
 				break
 			}
 			waiting[key] = append(waiting[key], len(p.Marks))

@@ -37,6 +37,11 @@ script:
   - {at: 8h, veto: truce, by: north}
 `
 
+const wideOutput = `RECORDED: index 32  Washington  proposes aid v1, and consents to it                    yes 1/5
+                                  road: M4 north
+                                → needs 2 of London, Paris, Kyiv and Moscow; open until 7 January 2027, 15:07
+`
+
 type panelCommand struct {
 	Verb, Subject string
 	Flags         [][2]string
@@ -84,7 +89,11 @@ func (p *controlPage) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			<-r.Context().Done()
 		}
 		status := map[string]int{"skip": 3}[c.Verb]
-		fmt.Fprintf(w, `{"answer": {"status": %d, "output": "CAPITAL  VOTE\nIsle     none"}}`+"\n", status)
+		output := "CAPITAL  VOTE\nIsle     none"
+		if c.Verb == "isolate" {
+			output = wideOutput
+		}
+		fmt.Fprintf(w, `{"answer": {"status": %d, "output": %q}}`+"\n", status, output)
 	default:
 		p.live.Handler().ServeHTTP(w, r.WithContext(panel.With(r.Context(), map[string]string{"again": "parley view"})))
 	}
@@ -238,10 +247,10 @@ func TestOpenTabsAndAWaitingMoveDoNotBlockARepair(t *testing.T) {
 func TestTheFirstScreenOfTheControls(t *testing.T) {
 	p := openControls(t)
 	at := p.later[0].Move.Time
-	veto := &terms.Move{Capital: "south", Verb: terms.VerbVeto, Plan: "truce"}
+	veto := &terms.Move{Capital: "south", Verb: terms.VerbVeto, Plan: "truce", Version: 1}
 	lost := Note{After: len(p.live.entries), At: at, Ended: at, Move: veto}
 	p.live.SetTyped(Typed{Notes: func([]terms.Entry) []Note { return []Note{lost} }})
-	p.awaitText(".standing", "South's veto of truce was not recorded.")
+	p.awaitText(".standing", "South's veto of truce v1 was not recorded.")
 	p.awaitText(".standing", "count: fifty")
 	p.awaitText(".clock", "UTC")
 	p.click("Skip to the next deadline")
@@ -266,4 +275,31 @@ func TestTheFirstScreenOfTheControls(t *testing.T) {
 	if got := browser.Eval[int](p.Tab, gap); got > 1 {
 		t.Errorf("on a phone, %d px are empty below the headline", got)
 	}
+}
+
+func TestWideOutputFitsThePanel(t *testing.T) {
+	p := openControls(t)
+	p.click("Isolate")
+	p.awaitText(".commands", "Washington")
+	if browser.Eval[bool](p.Tab, `((el) => el.scrollWidth > el.clientWidth)(document.querySelector(".commands"))`) {
+		t.Error("the output runs off the edge")
+	}
+	const lines = `((el) => Math.round(el.offsetHeight / parseFloat(getComputedStyle(el).lineHeight)))(
+		document.querySelector(".commands samp"))`
+	if got := browser.Eval[int](p.Tab, lines); got > 7 {
+		t.Errorf("the output takes %d lines, want at most 7", got)
+	}
+}
+
+func TestARefusedRetryEndsTheNoticeOfALostVote(t *testing.T) {
+	p := openControls(t)
+	retry := &p.later[0]
+	vote := retry.Move
+	lost := Note{After: len(p.live.entries), At: vote.Time, Ended: vote.Time, Move: &vote}
+	p.live.SetTyped(Typed{Notes: func([]terms.Entry) []Note { return []Note{lost} }})
+	p.awaitText(".standing", "South's objection to truce v1 was not recorded.")
+	retry.Move.Version++
+	retry.Result.Refused, retry.Result.Code, retry.Result.Events = true, terms.RefusedVersion, nil
+	p.vote()
+	p.Await(`document.querySelector(".standing .lost") === null`)
 }

@@ -9,7 +9,8 @@
 /**
  * @typedef {{kind: string, verb?: string, at: number, lane: number, plan?: string, to?: number, open?: boolean, refused?: boolean, givenUp?: boolean,
  *   conditional?: boolean, policy?: boolean, decides?: boolean, step?: ScriptStep, text?: string, words: string[],
- *   holdsBack?: boolean, unseen?: boolean, setsOff?: number[], told?: Step, wait?: number, order: number}} Mark
+ *   holdsBack?: boolean, unseen?: boolean, setsOff?: number[], told?: Step, wait?: number, order: number,
+ *   version?: number}} Mark
  */
 /** @typedef {{plan: string, at: number, stage: string, opened: number, superseded?: boolean}} Deadline */
 /** @typedef {Span & {lane: number, stored?: number, restarted?: boolean}} Band */

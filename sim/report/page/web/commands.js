@@ -15,7 +15,6 @@ import { update } from "./update.js";
 
 const KEPT = 100; // commands
 const MOST_WAITING = 3; // a browser opens six connections to a server, and the stream and the repairs need some
-const DEEPEST_INDENT = 28; // characters; a wider table scrolls instead of wrapping
 const REPAIRS = ["heal", "restart"];
 const TOO_MANY = `${MOST_WAITING} commands are still running. Wait for one to end, or heal or restart a node.`;
 const LOST = 'The result is unknown, because the connection ended. To see the recorded moves, run "parley record".';
@@ -31,18 +30,15 @@ export function commandLine(line) {
 }
 
 /**
- * outputLines returns an element for each line. A row of a table wraps within its last column.
+ * outputLines returns an element for each line. A cell that does not fit beside the one before it moves below that,
+ * where it has the panel's whole width. Indented lines begin there too.
  * @param {string} output
  */
 function outputLines(output) {
-  const lines = output.trimEnd().split(/^/m);
-  const columns = lines.map((line) => [...line.matchAll(/ {2,}/g)].map((gap) => gap.index + gap[0].length));
-  return lines.map((line, i) => {
-    const isShared = (/** @type {number} */ start) => columns.some((other, j) => j !== i && other.includes(start));
-    const indent = columns[i].findLast(isShared) ?? 0;
-    const el = h(indent > DEEPEST_INDENT ? "span.unwrapped" : "span", {}, line);
-    el.style.setProperty("--indent", `${indent}ch`);
-    return el;
+  return output.trimEnd().split("\n").map((line) => {
+    const parts = line.trim().split(/( {2,})/); // cells, with the gaps between them
+    const cells = parts.map((part, i) => (i % 2 ? part : h("span", {}, part)));
+    return h(line.startsWith(" ") ? "span.indented" : "span", {}, cells, "\n");
   });
 }
 

@@ -11,9 +11,10 @@ const VOTES = { consent: "consent to", object: "objection to", veto: "veto of", 
 export function standingOf(run) {
   /** @type {Terms} */
   const { rows } = run.terms.at(Infinity);
-  const lost = lostVotes(run).map(({ lane, verb, plan }) => {
+  const lost = lostVotes(run).map(({ lane, verb, plan, version }) => {
     const title = run.plans.get(plan)?.at(Infinity).title ?? plan;
-    return h("p.lost", {}, `${run.name(lane)}'s ${VOTES[verb]} ${title} was not recorded.`);
+    const subject = version ? `${title} v${version}` : title;
+    return h("p.lost", {}, `${run.name(lane)}'s ${VOTES[verb]} ${subject} was not recorded.`);
   });
   const terms = rows.map(({ term, value, agreement }) =>
     h("li", {}, `${term}: ${value} `, h("span.sub", {}, `(${agreement})`)));
@@ -28,7 +29,7 @@ function lostVotes(run) {
   /** @type {Map<string, Mark>} */
   const last = new Map();
   for (const mark of run.course.marks) {
-    if (mark.verb in VOTES && !mark.refused) last.set(`${mark.lane} ${mark.plan}`, mark);
+    if (mark.verb in VOTES) last.set(`${mark.lane} ${mark.plan}`, mark);
   }
   return [...last.values()].filter((mark) => mark.givenUp).sort((a, b) => b.at - a.at);
 }

@@ -7377,7 +7377,6 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   // sim/report/page/web/commands.js
   var KEPT = 100;
   var MOST_WAITING = 3;
-  var DEEPEST_INDENT = 28;
   var REPAIRS = ["heal", "restart"];
   var TOO_MANY = `${MOST_WAITING} commands are still running. Wait for one to end, or heal or restart a node.`;
   var LOST2 = 'The result is unknown, because the connection ended. To see the recorded moves, run "parley record".';
@@ -7387,14 +7386,10 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     return h("code", {}, parts.map((part, i) => [i > 0 && " ", part]));
   }
   function outputLines(output) {
-    const lines = output.trimEnd().split(/^/m);
-    const columns = lines.map((line2) => [...line2.matchAll(/ {2,}/g)].map((gap) => gap.index + gap[0].length));
-    return lines.map((line2, i) => {
-      const isShared = (start) => columns.some((other, j) => j !== i && other.includes(start));
-      const indent = columns[i].findLast(isShared) ?? 0;
-      const el = h(indent > DEEPEST_INDENT ? "span.unwrapped" : "span", {}, line2);
-      el.style.setProperty("--indent", `${indent}ch`);
-      return el;
+    return output.trimEnd().split("\n").map((line2) => {
+      const parts = line2.trim().split(/( {2,})/);
+      const cells = parts.map((part, i) => i % 2 ? part : h("span", {}, part));
+      return h(line2.startsWith(" ") ? "span.indented" : "span", {}, cells, "\n");
     });
   }
   var Commands = class {
@@ -7694,9 +7689,10 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   var VOTES = { consent: "consent to", object: "objection to", veto: "veto of", abstain: "abstention on" };
   function standingOf(run) {
     const { rows } = run.terms.at(Infinity);
-    const lost = lostVotes(run).map(({ lane, verb, plan }) => {
+    const lost = lostVotes(run).map(({ lane, verb, plan, version }) => {
       const title = run.plans.get(plan)?.at(Infinity).title ?? plan;
-      return h("p.lost", {}, `${run.name(lane)}'s ${VOTES[verb]} ${title} was not recorded.`);
+      const subject = version ? `${title} v${version}` : title;
+      return h("p.lost", {}, `${run.name(lane)}'s ${VOTES[verb]} ${subject} was not recorded.`);
     });
     const terms = rows.map(({ term, value, agreement }) => h("li", {}, `${term}: ${value} `, h("span.sub", {}, `(${agreement})`)));
     return [lost, terms.length > 0 && [h("h2", {}, "Terms in force"), h("ul", {}, terms)]];
@@ -7704,7 +7700,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   function lostVotes(run) {
     const last = /* @__PURE__ */ new Map();
     for (const mark2 of run.course.marks) {
-      if (mark2.verb in VOTES && !mark2.refused) last.set(`${mark2.lane} ${mark2.plan}`, mark2);
+      if (mark2.verb in VOTES) last.set(`${mark2.lane} ${mark2.plan}`, mark2);
     }
     return [...last.values()].filter((mark2) => mark2.givenUp).sort((a, b) => b.at - a.at);
   }
