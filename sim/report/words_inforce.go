@@ -18,10 +18,18 @@ const mostContradictions = 10
 func (w Words) TermsInForce(plans []terms.PlanView) inforce.Told {
 	w = w.withZone()
 	t := inforce.Told{Table: w.tableOf(plans)}
+	capitals := each(w.charter.Capitals, func(c terms.Capital) string { return c.ID })
+	notBound := map[string]string{}
+	for i := range plans {
+		if a := plans[i].Agreement; a != nil {
+			notBound[plans[i].ID] = w.Amid(without(capitals, a.Bound))
+		}
+	}
 	for i, r := range t.Rows {
 		t.Cells = append(t.Cells, inforce.Cells{
 			Term: w.term(r.Term), Value: w.Value(r.Term, r.Value), Agreement: fmt.Sprint(w.Plan(r.Plan), " v", r.Version),
 			Index: r.Index, Until: w.endOfRow(&r), SameTerm: i > 0 && t.Rows[i-1].Term == r.Term,
+			NotBound: notBound[r.Plan],
 		})
 	}
 	for i, c := range t.Contradictions {

@@ -23,6 +23,7 @@ type Cells struct {
 	Agreement string `json:"agreement"`
 	Index     uint64 `json:"index,omitempty"`
 	Until     string `json:"until"`
+	NotBound  string `json:"notBound,omitempty"` // the capitals that the agreement does not bind
 	SameTerm  bool   `json:"sameTerm,omitempty"` // as in the row above; titles cannot tell that
 }
 

@@ -100,6 +100,19 @@ func checkAgainstRules(t *testing.T, table inforce.Table, state *terms.State, re
 	}
 }
 
+func checkNotBound(t *testing.T, told inforce.Told, state *terms.State) {
+	t.Helper()
+	for i, row := range told.Rows {
+		v, _ := state.Plan(row.Plan)
+		named := strings.ToLower(told.Cells[i].NotBound)
+		for _, c := range state.Charter().Capitals {
+			if strings.Contains(named, c.ID) == slices.Contains(v.Agreement.Bound, c.ID) {
+				t.Errorf("%s binds %v, but is said not to bind %q", v.ID, v.Agreement.Bound, named)
+			}
+		}
+	}
+}
+
 func TestTheTermsInForceDependOnTheRecordAlone(t *testing.T) {
 	seen := map[terms.EventKind]bool{}
 	for seed := range depth.Cases(uint64(120)) {
@@ -125,6 +138,7 @@ func TestTheTermsInForceDependOnTheRecordAlone(t *testing.T) {
 				streamed = append(streamed, live.parts[len(live.parts)-1].Terms...)
 				told = cluster.TermsInForce(state.Plans())
 				checkAgainstRules(t, told.Table, state, record[:i+1])
+				checkNotBound(t, told, state)
 				for name, changes := range map[string][]filmTerms{"viewer": viewer, "live page": streamed} {
 					if rows, notes := shownAfter(changes, i+1); !slices.Equal(rows, told.Cells) || !slices.Equal(notes, told.Notes) {
 						t.Errorf("after %d moves, the %s has %v %v, want %v %v", i+1, name, rows, notes, told.Cells, told.Notes)

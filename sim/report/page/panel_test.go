@@ -251,7 +251,7 @@ func TestTheFirstScreenOfTheControls(t *testing.T) {
 	lost := Note{After: len(p.live.entries), At: at, Ended: at, Move: veto}
 	p.live.SetTyped(Typed{Notes: func([]terms.Entry) []Note { return []Note{lost} }})
 	p.awaitText(".standing", "South's veto of truce v1 was not recorded.")
-	p.awaitText(".standing", "count: fifty")
+	p.awaitText(".standing", "count: fifty (swap v1)")
 	p.awaitText(".clock", "UTC")
 	p.click("Skip to the next deadline")
 	p.awaitText(".commands .failed", "CAPITAL")
@@ -302,4 +302,17 @@ func TestARefusedRetryEndsTheNoticeOfALostVote(t *testing.T) {
 	retry.Result.Refused, retry.Result.Code, retry.Result.Events = true, terms.RefusedVersion, nil
 	p.vote()
 	p.Await(`document.querySelector(".standing .lost") === null`)
+}
+
+func TestARowWithoutAMomentHasNoButton(t *testing.T) {
+	p := openControls(t)
+	p.vote()
+	tick := &p.later[0]
+	tick.Move.Verb, tick.Move.Plan, tick.Move.Version, tick.Result.Events = terms.VerbClock, "", 0, nil
+	p.vote()
+	got := browser.Eval[[]string](p.Tab,
+		`[...document.querySelectorAll(".record tbody tr:not(:has(button)) .what")].map((cell) => cell.textContent)`)
+	if len(got) != 1 || !strings.Contains(got[0], "advances") {
+		t.Errorf("the rows without a button are %q, want only the clock's", got)
+	}
 }

@@ -44,7 +44,10 @@ export class Record {
       const e = this.run.record[i];
       const dots = h("span.dots", { "aria-hidden": "true" }); // draw fills it, after the page has opened
       const words = h("span.sr");
-      const go = h("button.link", { type: "button", onclick: () => this.seek({ move: i }) }, String(i + 1));
+      const number = String(i + 1);
+      // The clock can advance without an event.
+      const hasMoment = i === 0 || e.who >= 0 || this.run.stepOfMove(i) >= 0;
+      const go = hasMoment ? h("button.link", { type: "button", onclick: () => this.seek({ move: i }) }, number) : number;
       const row = h("tr.ahead", {}, h("td", {}, go), h("td.num", {}, String(e.index)), h("td.num", {}, String(e.term)),
         h("td.when", {}, when(e.at, this.run)), h("td", {}, e.who < 0 ? "" : this.run.name(e.who)),
         h(e.refused ? "td.what.refused" : "td.what", {}, e.text, i + 1 === this.first ? h("strong.differs", {}, "the first difference") : null),

@@ -37,7 +37,10 @@
  *   badge: string, badgeSign: string, headline: string, reason: string,
  *   opening?: string, why?: string, harmless?: string, parties: Party[], lines: Line[], steps: string[][] | null}} Plan
  */
-/** @typedef {{term: string, value: string, agreement: string, index?: number, until: string, sameTerm?: boolean}} TermRow */
+/**
+ * @typedef {{term: string, value: string, agreement: string, index?: number, until: string, sameTerm?: boolean,
+ *   notBound?: string}} TermRow
+ */
 /** @typedef {{rows: TermRow[], notes: string[]}} Terms */
 /** @typedef {{text: string, held: boolean, found?: string}} Finding */
 /** @typedef {{line: number, text: string, cure: string}} Warning */

@@ -16,8 +16,10 @@ export function standingOf(run) {
     const subject = version ? `${title} v${version}` : title;
     return h("p.lost", {}, `${run.name(lane)}'s ${VOTES[verb]} ${subject} was not recorded.`);
   });
-  const terms = rows.map(({ term, value, agreement }) =>
-    h("li", {}, `${term}: ${value} `, h("span.sub", {}, `(${agreement})`)));
+  const terms = rows.map(({ term, value, agreement, notBound }) => {
+    const source = notBound ? `${agreement}; does not bind ${notBound}` : agreement;
+    return h("li", {}, `${term}: ${value} `, h("span.sub", {}, `(${source})`));
+  });
   return [lost, terms.length > 0 && [h("h2", {}, "Terms in force"), h("ul", {}, terms)]];
 }
 

@@ -2195,7 +2195,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         const e = this.run.record[i];
         const dots = h("span.dots", { "aria-hidden": "true" });
         const words = h("span.sr");
-        const go2 = h("button.link", { type: "button", onclick: () => this.seek({ move: i }) }, String(i + 1));
+        const number = String(i + 1);
+        const hasMoment = i === 0 || e.who >= 0 || this.run.stepOfMove(i) >= 0;
+        const go2 = hasMoment ? h("button.link", { type: "button", onclick: () => this.seek({ move: i }) }, number) : number;
         const row2 = h(
           "tr.ahead",
           {},
@@ -7694,7 +7696,10 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const subject = version ? `${title} v${version}` : title;
       return h("p.lost", {}, `${run.name(lane)}'s ${VOTES[verb]} ${subject} was not recorded.`);
     });
-    const terms = rows.map(({ term, value, agreement }) => h("li", {}, `${term}: ${value} `, h("span.sub", {}, `(${agreement})`)));
+    const terms = rows.map(({ term, value, agreement, notBound }) => {
+      const source = notBound ? `${agreement}; does not bind ${notBound}` : agreement;
+      return h("li", {}, `${term}: ${value} `, h("span.sub", {}, `(${source})`));
+    });
     return [lost, terms.length > 0 && [h("h2", {}, "Terms in force"), h("ul", {}, terms)]];
   }
   function lostVotes(run) {
