@@ -228,3 +228,13 @@ func TestSlowThatReplacesALongerDelay(t *testing.T) {
 		}
 	}
 }
+
+func TestALateAmendmentIsToldToReplaceOnlyAnAgreement(t *testing.T) {
+	for verb, want := range map[string]bool{"consent": true, "object": false} {
+		steps := "at: 1h, " + verb + ": truce, by: [north, south]; at: 9d, amend: truce, set: {buffer: 5 km}, by: south"
+		_, got := toldOf(t, scriptedFile("rule: unanimous, window: 5d", steps, ""))
+		if !strings.Contains(got, "before the vote closes") || strings.Contains(got, `"replaces: truce"`) != want {
+			t.Errorf("after %s, got %s", verb, got)
+		}
+	}
+}

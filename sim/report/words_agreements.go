@@ -119,14 +119,19 @@ func (w Words) aboutAgreement(p *account.Plan) []Line {
 	return lines
 }
 
-// ReplacementNotes names the capitals for which replacements wait. Like [Words.Book], it is for Parley's own packages.
+// ReplacementNotes names the capitals for which replacements wait, or waited in vain.
+// Like [Words.Book], it is for Parley's own packages.
 func (w Words) ReplacementNotes(all []account.Replacement) []string {
 	return each(all, func(x account.Replacement) string {
+		missing := text.Join(each(x.Missing, w.nameAmid), "or")
+		if x.IsMissed {
+			ended := w.Plan(x.Successor) + " ended without replacing " + w.Plan(x.Old)
+			return ended + ": at that time, it did not bind " + missing + "."
+		}
 		state := " stays in force: "
 		if x.OldStatus != terms.InForce {
 			state = " is not replaced yet: "
 		}
-		missing := text.Join(each(x.Missing, w.nameAmid), "or")
 		return w.Plan(x.Old) + state + w.Plan(x.Successor) + " does not bind " + missing + "."
 	})
 }

@@ -136,6 +136,53 @@ script:
 		"hills v1 was ADOPTED, and REPLACED by peace on day 15")
 }
 
+const majorityTruce = `format: 2
+capitals: [north, south, isle]
+procedure: {rule: majority}
+plans:
+  truce: {terms: {zone: 10}, lasts: 30d}
+  peace: {terms: {zone: 20}, replaces: truce, lasts: 5d}
+script:
+  - {at: day 1, propose: truce, by: north}
+  - {at: day 2, consent: truce, by: south}
+`
+
+const majorityPeace = `  - {at: day 4, propose: peace, by: north}
+  - {at: day 5, consent: peace, by: south}
+`
+
+func TestALateMoveIsToldWhatBecameOfTheAgreement(t *testing.T) {
+	const joins = "  - {at: day 40, consent: truce, by: isle}\n"
+	for want, steps := range map[string]string{
+		"REFUSED: truce has expired":                joins,
+		"REFUSED: truce has collapsed":              "  - {at: day 3, denounce: truce, by: south}\n" + joins,
+		"REFUSED: truce has been replaced by peace": majorityPeace + joins,
+	} {
+		got := text(t, playOnMachines(t, majorityTruce+steps), report.Options{})
+		if !strings.Contains(strings.Join(strings.Fields(got), " "), want) {
+			t.Errorf("got\n%s\nwant %q", got, want)
+		}
+	}
+}
+
+func TestNoFaultIsBlamedForAnAnswerThatIsLateAnyway(t *testing.T) {
+	for _, fault := range []string{"crash: isle", "crash: isle, for: 5d", "isolate: isle, for: 5d"} {
+		steps := "  - {at: day 3, " + fault + "}\n" + majorityPeace + "  - {at: day 6, object: peace, by: isle}\n"
+		got := story(t, playOnMachines(t, majorityTruce+steps), report.Options{Width: 1000})
+		if strings.Contains(got, "could no longer vote") || strings.Contains(got, "did not hear about the vote") {
+			t.Errorf("%s is blamed:\n%s", fault, got)
+		}
+	}
+}
+
+func TestASuccessorEndsWhileItsReplacementWaits(t *testing.T) {
+	file := majorityTruce + "  - {at: day 3, consent: truce, by: isle}\n" + majorityPeace
+	for _, later := range []string{"day 20, denounce: truce", "day 20, consent: peace", "day 40, consent: peace"} {
+		checkReplacement(t, playOnMachines(t, file+"  - {at: "+later+", by: isle}\n"),
+			"peace ended without replacing truce: at that time, it did not bind Isle.")
+	}
+}
+
 // The account derives from events who is bound. It must name the capitals for which the rules wait.
 func TestWaitingReplacementsAgreeWithTheRules(t *testing.T) {
 	waits := 0
@@ -166,8 +213,10 @@ script:
 			want = old.NotBoundBy(successor)
 			waits++
 		}
-		for _, x := range book.WaitingReplacements("old") {
-			got = append(got, x.Missing...)
+		for _, x := range book.Replacements("old") {
+			if !x.IsMissed {
+				got = append(got, x.Missing...)
+			}
 		}
 		if !slices.Equal(got, want) {
 			t.Errorf("seed %d: waits for %v, want %v", seed, got, want)

@@ -46,7 +46,14 @@ func (w Words) hasNoVeto(who []string) string {
 }
 
 // voteIsOver begins the effect of a move that comes after the decision.
+// If the agreement has ended too, that is the cause: until then, a capital could still join it.
 func (t *teller) voteIsOver(plan string) string {
+	if v, has := t.state.Plan(plan); has && v.Agreement != nil && isOver(v.Agreement) {
+		if successor := account.Successor(v.Agreement); successor != "" {
+			return t.Plan(plan) + " has been replaced by " + t.Plan(successor)
+		}
+		return t.Plan(plan) + " has " + string(v.Agreement.Status)
+	}
 	return "the vote has closed" + only(t.adopted[plan], ", and "+t.Plan(plan)+" stays adopted")
 }
 

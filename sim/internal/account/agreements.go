@@ -32,6 +32,7 @@ type fate struct {
 	undone   map[string]bool // its steps that no capital has done
 
 	replaces   []string
+	missed     []Replacement // those that still waited when its agreement ended
 	isReplaced bool
 	ties       map[string]bool // the capitals that have joined or left its agreement, and whether each is bound now
 }

@@ -18,7 +18,7 @@ func (b *Book) Plan(v *terms.PlanView) *Plan {
 	p.VetoedBy = veto.By(b.charter, v)
 	p.Overdue = b.isOverdue(v)
 	p.Obstacle = b.Obstacle(v)
-	p.Replacements = b.WaitingReplacements(v.ID)
+	p.Replacements = b.Replacements(v.ID)
 	vote := b.votes[v.ID]
 	switch {
 	case v.Version == 0:

@@ -172,6 +172,9 @@ func (b *Book) hinder(a *Answer, plan string, s *stage) {
 	keptOut := a.Fault != nil && a.Fault.Is != Delayed
 	if a.Fault == nil && !hasSpoken {
 		a.Fault, keptOut = b.machines.silenced(a.Capital, plan, s, last)
+		if a.Fault != nil && !keptOut && s.closed != 0 && b.machines.run.isLateAnyway(a.Capital, plan) {
+			a.Fault = nil
+		}
 	}
 	if a.Fault != nil && s.closed == 0 {
 		a.Fault.Pending = a.Fault.OldVersion == 0

@@ -34,31 +34,54 @@ func StatusOf(a *terms.Agreement) string {
 	return string(a.Status)
 }
 
-// Replacement is one that waits for capitals, although the successor is in force.
+// Replacement is one that waits for capitals although the successor is in force, or did so until the successor ended.
 type Replacement struct {
 	Old, Successor string
 	OldStatus      terms.Status
 	Missing        []string // bound by the old agreement alone, in the order of the charter
+	IsMissed       bool     // the successor has ended, and the other fields describe that moment
 }
 
-// WaitingReplacements lists those in which a plan is the old agreement or the successor.
-func (b *Book) WaitingReplacements(plan string) (all []Replacement) {
+// Replacements lists those in which a plan is the old agreement or the successor.
+func (b *Book) Replacements(plan string) (all []Replacement) {
 	for successor, v := range b.votes {
-		if v.fate.status != terms.InForce {
-			continue
-		}
-		for _, id := range v.fate.replaces {
-			old, isOfPlan := b.votes[id], plan == id || plan == successor
-			if !isOfPlan || old == nil || old.fate.last() != "" {
-				continue
-			}
-			if missing := b.boundOnlyBy(old, v); missing != nil {
-				all = append(all, Replacement{id, successor, old.fate.status, missing})
+		for _, x := range append(b.waitingReplacements(successor), v.fate.missed...) {
+			if plan == x.Old || plan == successor {
+				all = append(all, x)
 			}
 		}
 	}
 	slices.SortStableFunc(all, func(x, y Replacement) int { return cmp.Compare(x.Successor, y.Successor) })
 	return all
+}
+
+func (b *Book) waitingReplacements(successor string) (all []Replacement) {
+	v := b.votes[successor]
+	if v == nil || v.fate.status != terms.InForce {
+		return nil
+	}
+	for _, id := range v.fate.replaces {
+		old := b.votes[id]
+		if old == nil || old.fate.last() != "" {
+			continue
+		}
+		if missing := b.boundOnlyBy(old, v); missing != nil {
+			all = append(all, Replacement{Old: id, Successor: successor, OldStatus: old.fate.status, Missing: missing})
+		}
+	}
+	return all
+}
+
+// keepMissedReplacements notes those that still wait when an event ends their successor. Call it before [fate.take].
+func (b *Book) keepMissedReplacements(e *terms.Event) {
+	if e.Kind != terms.EventExpired && e.Kind != terms.EventCollapsed {
+		return
+	}
+	for _, x := range b.waitingReplacements(e.Plan) {
+		x.IsMissed = true
+		f := &b.votes[e.Plan].fate
+		f.missed = append(f.missed, x)
+	}
 }
 
 func (b *Book) boundOnlyBy(old, successor *vote) (ids []string) {

@@ -136,6 +136,26 @@ func (r *Run) wouldAnswer(capital, plan string) bool {
 	return !r.isScripted(capital) && (r.Faultless() == nil || hasAnswered(r.Faultless(), capital, plan))
 }
 
+// isLateAnyway reports whether, without faults, a capital first answers a plan after its decision. r can be nil.
+func (r *Run) isLateAnyway(capital, plan string) bool {
+	if r == nil || r.report == nil {
+		return false
+	}
+	ideal := r.Faultless()
+	if v := planIn(ideal, plan); v == nil || v.Outcome == terms.Open {
+		return false
+	}
+	decides := func(e terms.Event) bool { return e.Kind == terms.EventDecided && e.Plan == plan }
+	answered := false
+	for _, e := range ideal.Record {
+		answered = answered || e.Move.Capital == capital && e.Move.Plan == plan && e.Move.IsAnswer()
+		if answered && slices.ContainsFunc(e.Result.Events, decides) {
+			return false
+		}
+	}
+	return answered
+}
+
 // answersWithoutFaults reports whether the run without faults is known to have an answer of a capital to a text.
 func (r *Run) answersWithoutFaults(capital, plan string, version int) bool {
 	ideal := r.Faultless()

@@ -17,6 +17,7 @@ func (f *finder) checkMove(step int, item *sim.Item) {
 	if m.Code != "" {
 		x.Refusal = terms.Result{Refused: true, Code: m.Code, Reason: m.Reason, Facts: m.Facts}
 		x.Kind = f.kindOfRefusal(item, v)
+		x.IsAdopted = p.isAdopted
 	} else if kind, isInVain := f.kindInVain(item, p); isInVain {
 		x.Kind = kind
 	} else if isPreempted {

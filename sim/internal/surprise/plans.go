@@ -10,6 +10,7 @@ import (
 // plan is what the timeline has shown of a plan so far.
 type plan struct {
 	votes     []*vote
+	isAdopted bool
 	extending bool // somebody has asked for an extension that is not granted yet
 	lastMove  terms.Instant
 }
@@ -35,6 +36,7 @@ func (p *plan) follow(e *terms.Event) {
 	case e.Kind == terms.EventStagePassed:
 		v.ended, v.closing = e, terms.Closing(e.Detail)
 	case e.Kind == terms.EventDecided && e.Detail == string(terms.Adopted): // its stage has just passed
+		p.isAdopted = true
 	case e.Kind == terms.EventDecided:
 		v.ended = e
 		for _, r := range e.Reasons {

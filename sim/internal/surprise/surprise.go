@@ -69,6 +69,7 @@ type Surprise struct {
 	Procedure *terms.Procedure // nil unless there was a vote on the plan
 	Stage     int
 	Ended     terms.Instant // when that vote ended; 0 if it is open
+	IsAdopted bool          // for a refused move: the plan was adopted by then
 
 	Needed terms.Duration // for NoWindow: a window in which all moves are in time; for CutShort: a horizon
 }

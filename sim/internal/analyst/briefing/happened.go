@@ -199,7 +199,7 @@ func (a *account) outcome() []string {
 		return append(all, "It cannot enter into force: it requires "+w.Plan(failed.ID)+", which "+fate(failed, a.Talks.book.Unsaid[failed.ID])+".")
 	}
 	all = append(all, w.Agreement(v))
-	all = append(all, w.ReplacementNotes(w.Book().WaitingReplacements(v.ID))...)
+	all = append(all, w.ReplacementNotes(w.Book().Replacements(v.ID))...)
 	if x.Facts.Ending != nil && x.Facts.Ending.Cause != terms.EndedAsAgreed { // "as agreed" reads as "was kept"
 		all = append(all, w.EndedAfter(x))
 	}
