@@ -226,3 +226,18 @@ script:
 		t.Errorf("only %d replacements wait", waits)
 	}
 }
+
+func TestASuccessorIsRefusedForTheAdoptionThatAFaultPrevented(t *testing.T) {
+	run := playOnMachines(t, `capitals: [oslo, rome, bern]
+procedure: {rule: majority}
+plans: {truce: {terms: {zone: 1}}, peace: {terms: {zone: 2}, replaces: truce}}
+script:
+  - {at: day 1, crash: oslo, for: 2d}
+  - {at: day 1, propose: truce, by: oslo}
+  - {at: day 2, consent: truce, by: rome}
+  - {at: day 8, propose: peace, by: rome}
+`)
+	if got := text(t, run, wideRows); !strings.Contains(got, "REFUSED: it depended on the adoption of what it replaces") {
+		t.Error(got)
+	}
+}

@@ -40,7 +40,11 @@ func (w Words) whyHeld(verb string, a *sim.Awaited) string {
 }
 
 // inVain writes as a clause why a withheld move does not count.
-func (w Words) inVain(a *sim.Awaited) string {
+func (w Words) inVain(m *terms.Move, a *sim.Awaited) string {
+	isSuccessor := m.Draft != nil && len(m.Draft.Replaces) > 0
+	if isSuccessor && (a == nil || a.Verb == "") {
+		return "it depended on the adoption of what it replaces"
+	}
 	return "it " + w.dependence(a)
 }
 
