@@ -34,6 +34,7 @@ var otherUses = []struct{ line, statuses string }{
 	{"record", "003332"},
 	{"record --at MOVER", "333332"},
 	{"plans", "003332"},
+	{"terms", "003332"},
 	{"plan truce", "003332"},
 	{"leader", "003332"},
 	{"chair isle", "222222"},
