@@ -239,11 +239,15 @@ func TestForgedMoves(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		answer, err := moscow.Wire().Call(ctx, "kyiv", encodeRequest(b))
-		if err != nil {
-			t.Fatal(err)
+		for { // a busy machine can cause an election, during which nobody examines the move
+			answer, err := moscow.Wire().Call(ctx, "kyiv", encodeRequest(b))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if !strings.Contains(string(answer), "not-stored") {
+				return string(answer)
+			}
 		}
-		return string(answer)
 	}
 	forged := original
 	forged.Number, forged.Text = original.Number+1, "we give up"
