@@ -59,7 +59,8 @@ func TestTheSavingsLoseNoFinding(t *testing.T) {
 		}
 		r := must(stress.Test(t.Context(), []byte(text), o))
 		for _, f := range r.Findings {
-			found += fmt.Sprintln(f.Kind, f.Capital, f.CutOff, f.From, f.For, f.UpTo, f.AlsoFor, f.Changes)
+			changes := strings.ReplaceAll(fmt.Sprint(f.Changes), " }", "}") // the digest omits an empty ReplacedBy
+			found += fmt.Sprintln(f.Kind, f.Capital, f.CutOff, f.From, f.For, f.UpTo, f.AlsoFor, changes)
 		}
 		digest := fnv.New64a()
 		_, _ = fmt.Fprint(digest, found, r.CanBeDown)

@@ -147,7 +147,7 @@ func TestVaryErrors(t *testing.T) {
 		"moscow.red_lines.0=on,off":          `did you mean "moscow.red_lines`,
 		"kyiv.concession=1..2":               `unknown input "kyiv.concession"`,
 		"needs.7=on,off":                     `did you mean "needs.1"?`,
-		"moscow.red_lines=on,of":             `red_lines must be one of on, off, not "of"; to declare it`,
+		"moscow.red_lines=on,of":             `red_lines must be one of on, off, not "of"`,
 		"moscow.red_lines":                   "missing values for moscow.red_lines; for example, use moscow.red_lines=on,off",
 		"kyiv.replies_in=48h..6h":            "put the smaller value first",
 		"kyiv.replies_in=6..48":              "has no unit",
