@@ -21,7 +21,7 @@ const mostWarnings = 3
 // printWarnings prints the first of a file's warnings, since one of them can explain a failed expectation.
 func printWarnings(e *console.Env, run *report.Run, all []scenarios.Problem) {
 	file, shown := run.Scenario.File, min(len(all), mostWarnings)
-	if len(run.Vote) > 0 { // parley check would list the warnings about the file's own vote
+	if run.Vote != nil { // parley check would list the warnings about the file's own vote
 		shown = len(all)
 	}
 	for _, w := range all[:shown] {
