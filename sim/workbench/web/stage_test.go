@@ -127,6 +127,7 @@ func TestClicksOnTheStage(t *testing.T) {
 // watchRun runs until the leader has crashed, and returns at how many places the first heartbeat was drawn.
 const watchRun = `(async () => {
 	await choose("Random timeouts");
+	await choose("fast");
 	await button("Run");
 	const places = new Set();
 	while (!textOf(".node-role").includes("down")) {
@@ -167,6 +168,49 @@ func TestRunningTimers(t *testing.T) {
 			t.Errorf("at %s, this does not fit:\n%s", end, wrong)
 		}
 	}
+}
+
+// runAtSpeed runs from an address until the page stops by itself. It replaces the page's clock with one that
+// advances by 50 ms for each picture, so that the result does not depend on the machine.
+const runAtSpeed = `(async (address, speed) => {
+	const {stage} = parley, shown = [];
+	let now = 0, paint;
+	performance.now = () => now;
+	window.requestAnimationFrame = (draw) => (paint = draw, 1);
+	await visit(() => location.hash = "stage=" + address);
+	await choose(speed);
+	await button("Run");
+	while (stage.timers.isRunning && stage.at < 150) {
+		now += 50;
+		shown[stage.at] = (shown[stage.at] ?? 0) + 50;
+		paint();
+		await stage.turns;
+	}
+	return {shortest: Math.min(...Object.values(shown).slice(1)), says: textOf(".stage-says"),
+		states: location.hash + JSON.stringify(stage.frames)};
+})(%q, %q)`
+
+func TestEachSpeedStopsAtTheSameElection(t *testing.T) {
+	type run struct {
+		Shortest     int // ms for which a sentence was shown
+		Says, States string
+	}
+	p := openStage(t, 1024, 768)
+	runAt := func(speed string) run { return browser.Eval[run](p, fmt.Sprintf(runAtSpeed, "free.2.w300c0", speed)) }
+	fast := runAt("fast")
+	if !strings.Contains(fast.Says, "is elected leader") || fast.Shortest > 100 {
+		t.Fatalf("the fast run ends at %q, and its shortest step takes %d ms", fast.Says, fast.Shortest)
+	}
+	for speed, least := range map[string]int{"medium": 1200, "slow": 2400} {
+		got := runAt(speed)
+		if got.States != fast.States {
+			t.Errorf("the %s run has other states than the fast one, and ends at %q", speed, got.Says)
+		}
+		if got.Shortest < least {
+			t.Errorf("the %s run shows a sentence for %d ms, want at least %d", speed, got.Shortest, least)
+		}
+	}
+	mustGive(t, p, []trial{{`button("Run").then(() => textOf(".stage-keys"))`, "Pause"}})
 }
 
 func TestClientsAmongSevenNodes(t *testing.T) {
