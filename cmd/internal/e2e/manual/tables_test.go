@@ -108,7 +108,7 @@ var keyGroups = []struct{ heading, parts string }{
 	{"A voting rule", "rule"},
 	{"A plan", "plan limit verifiers extenders"},
 	{"An obligation", "planStep"},
-	{"A condition", "condition pledged isSet"},
+	{"A condition", "condition isSet"},
 	{"A step of the script", "step.*"},
 	{"An expectation", "*Expectation tally"},
 	{"Nodes and links", "machines slow drop oneWay linksOfOne"},
@@ -123,6 +123,7 @@ func keyTables(t *testing.T) (text string) {
 	parts := schema["$defs"].(map[string]any)
 	delete(schema, "$defs")
 	parts["top"] = schema
+	delete(parts, "pledged") // a condition has the same keys, with the same meanings
 	for _, group := range keyGroups {
 		table, patterns := lookupTable{}, strings.Fields(group.parts)
 		for _, pattern := range patterns {
