@@ -235,7 +235,7 @@ func withoutWording(frames []Frame) []Frame {
 func withoutMessages(frames []Frame) []Frame {
 	for i := range frames {
 		f := &frames[i]
-		f.Ended, f.Messages, f.Aside = nil, nil, ""
+		f.Ended, f.Messages, f.Aside, f.Members = nil, nil, "", nil
 		for j := range f.Flying {
 			f.Flying[j].ID = 0
 		}

@@ -7,9 +7,13 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/core/raftsteps"
 )
 
 // What the logs and the messages have already decided, although no node knows it. Dead ends rely on this.
+// It holds only for puzzles whose members are fixed.
+
+func (s *Stage) fixedMajority() int { return len(s.nodes)/2 + 1 }
 
 // amendmentExists reports whether a log or a message has an amendment.
 func (s *Stage) amendmentExists() bool {
@@ -30,11 +34,11 @@ func (s *Stage) amendmentExists() bool {
 // isVetoSafe reports whether a majority has the veto in logs that are more up-to-date than any log without it can
 // become. That majority refuses both the entries and the candidacy of a node without the veto (§5.4.1).
 func (s *Stage) isVetoSafe() bool {
-	if s.count(hasVeto) < s.majority() {
+	if s.count(hasVeto) < s.fixedMajority() {
 		return false
 	}
 	rival := s.latestTermWithoutVeto()
-	return s.count(func(n state) bool { return hasVeto(n) && n.end().Term >= rival }) >= s.majority()
+	return s.count(func(n state) bool { return hasVeto(n) && n.end().Term >= rival }) >= s.fixedMajority()
 }
 
 // latestTermWithoutVeto bounds the term in which a log without the veto can end, short of a new election.
@@ -42,7 +46,7 @@ func (s *Stage) latestTermWithoutVeto() (term uint64) {
 	for c, n := range s.shown {
 		switch {
 		case hasVeto(n):
-		case n.role == raft.Candidate && s.possibleVotes(c) >= s.majority():
+		case n.role == raft.Candidate && s.possibleVotes(c) >= s.fixedMajority():
 			term = max(term, n.term)
 		default:
 			term = max(term, n.end().Term)
@@ -81,6 +85,5 @@ func (s *Stage) possibleVotes(c int) int {
 }
 
 func (s state) mightGrant(r *raft.RequestVoteRequest) bool {
-	isAhead := cmp.Or(cmp.Compare(s.end().Term, r.LastLogTerm), cmp.Compare(s.last(), r.LastLogIndex)) > 0
-	return s.term <= r.Term && !isAhead
+	return s.term <= r.Term && !s.isAheadOf(raftsteps.End{Index: r.LastLogIndex, Term: r.LastLogTerm})
 }
