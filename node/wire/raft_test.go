@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"testing"
 	"time"
 
@@ -139,8 +140,7 @@ func TestRaftWithFaults(t *testing.T) {
 	ids := []string{"kyiv", "moscow", "washington"}
 	c := newFaultyConference(t, ids...)
 	k := newCluster(t, ids, func(id string) raft.Transport { return c.wires[id].Transport() })
-	leader := receive(t, k.leaders, "a leader")
-	k.commit(leader, "before the faults", ids...)
+	leader := k.commitAtAll("before the faults", ids)
 	for round, cut := range []func(a, b string){
 		func(a, b string) { c.wires[a].Faults().set(b, Line{Cut: true}) },
 		func(a, b string) { c.wires[b].Faults().set(a, Line{Cut: true}) },
@@ -156,22 +156,21 @@ func TestRaftWithFaults(t *testing.T) {
 				receive(t, k.rafts[leader].LeaderCh(), "the leader to step down")
 			}
 		} else {
-			next := receive(t, k.leaders, "another leader")
-			for next == leader {
-				next = receive(t, k.leaders, "another leader")
-			}
-			k.commit(next, fmt.Sprint("round ", round))
+			others := slices.DeleteFunc(slices.Clone(ids), func(id string) bool { return id == leader })
+			k.commitAtAll(fmt.Sprint("round ", round), others)
 		}
 		c.healAll()
 		leader = k.commitAtAll(fmt.Sprint("healed ", round), ids)
 	}
 }
 
-// commitAtAll commits an entry, waits until all capitals have applied it, and returns the leader.
+// commitAtAll commits an entry at whichever of the capitals leads, waits until they all have applied it,
+// and returns the leader.
 func (k *cluster) commitAtAll(entry string, ids []string) string {
 	k.t.Helper()
 	for end := time.Now().Add(20 * time.Second); time.Now().Before(end); {
-		for id, r := range k.rafts {
+		for _, id := range ids {
+			r := k.rafts[id]
 			if r.State() == raft.Leader && r.Apply([]byte(entry), time.Second).Error() == nil {
 				for _, to := range ids {
 					for receive(k.t, k.fsms[to].events, fmt.Sprintf("the entry %q at %s", entry, to)) != entry {
