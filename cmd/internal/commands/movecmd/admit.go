@@ -225,6 +225,8 @@ func newFolder(ctx context.Context, e *console.Env, c *cli.Context, s *connect.S
 		}
 		e.PrintErr("parley: created directory %s. Once %s is admitted, start its node with:\n  parley node --config %s",
 			folder, x.ID, child.Quote(file))
+	} else {
+		e.WarnIgnored(c, "because "+folder+" already has a node", "ca")
 	}
 	config, err := host.LoadConfig(file)
 	var keys *identity.Capital

@@ -41,6 +41,7 @@ func TestAdmitWarnsOfIgnoredFlags(t *testing.T) {
 	taken := m.Config("london").API.Address()
 	harness.WantText(t, admit(0, "--new-folder", folder, "--weight", "size=1", "--weight", "size=2"), "ignoring 2")
 	harness.WantText(t, admit(0, "--new-folder", folder, "--raft", taken), "--raft has no effect")
+	harness.WantText(t, admit(0, "--new-folder", folder, "--ca", "other"), "--ca has no effect")
 	harness.WantText(t, admit(2, "--key", "missing.pem", "--interface", taken), "--interface has no effect")
 }
 
