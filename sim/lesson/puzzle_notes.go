@@ -52,6 +52,13 @@ var teaching = map[string]struct {
 		"Time out Paris and Kyiv. Let Paris win with London's vote. Crash and restart London, " +
 			"and deliver Kyiv's request and the response.",
 		"Students let Paris's no-op reach London first. London then refuses Kyiv, whose log is less up-to-date."},
+	"p-shrink": {15,
+		"Remove Washington and then Moscow, and let each removal commit. Crash both and Kyiv. Veto at London, and keep going.",
+		"Students crash three nodes first. The first removal then needs three of four members, so it cannot be committed."},
+	"p-undo": {15,
+		"Remove Washington, and deliver that entry only to Paris. Cut London and Paris off, and elect Kyiv. " +
+			"Reconnect both, and keep going.",
+		"Students let London put the removal into three logs. That is a majority of the four members, so no later leader lacks it."},
 }
 
 // PuzzleNotes returns the teacher's notes on the puzzle that [FindPuzzle] finds for a word, or "".

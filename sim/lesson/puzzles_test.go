@@ -13,7 +13,7 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// allPuzzles returns the file of a student who has solved all. No flag rewrites it.
+// allPuzzles returns the file of a student who has solved all puzzles of 0.12.0. No flag rewrites it.
 func allPuzzles() string { return string(must(os.ReadFile("testdata/releases/puzzles-0.12.0.json"))) }
 
 // firstPuzzle returns a file that claims a pass, whatever its address does.

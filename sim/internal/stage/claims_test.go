@@ -30,17 +30,28 @@ type moment struct {
 	words   string
 }
 
-// claims reads each sentence that the stage can say, and compares it with the nodes. In a pattern, @ is
+// A claim reads a sentence, and compares it with the nodes. In a pattern, @ is
 // one or more capitals, # a number, and % some entries, which give two numbers.
-var claims = []struct {
+type claim struct {
 	pattern string
 	holds   func(m *moment) bool
-}{
-	{`@ starts term # as a candidate and votes for itself: its election timer has run out. It requests votes from the other nodes.`, func(m *moment) bool {
+}
+
+// claims has each sentence that the stage can say.
+var claims = slices.Concat(memberClaims, basicClaims)
+
+var basicClaims = []claim{
+	{`@ starts term # as a candidate and votes for itself: its election timer has run out.`, func(m *moment) bool {
 		return m.is().role == "candidate" && m.is().term == m.n[0] && m.was().term == m.n[0]-1 && m.is().votedFor == m.subject
 	}},
+	{`It requests votes from (the other nodes|@).`, (*moment).namesOtherMembers},
 	{`@ votes for @:`, func(m *moment) bool { return m.is().votedFor == m.who[1] }},
-	{`@ does not vote for @:`, func(m *moment) bool { return m.is().votedFor != m.who[1] || strings.Contains(m.frame.Rest, "already") }},
+	{`@ does not vote for @:`, func(m *moment) bool {
+		if !m.was().counts(m.who[1]) {
+			return strings.Contains(m.frame.Rest, "not a voter")
+		}
+		return m.is().votedFor != m.who[1] || strings.Contains(m.frame.Rest, "already")
+	}},
 	{`both logs end with the same entry \(index #, term #\).`, func(m *moment) bool { return len(m.is().log) == m.n[0] && m.is().termAt(m.n[0]) == m.n[1] }},
 	{`@'s last entry \(term #\) is (newer|older) than its own \(term #\).`, func(m *moment) bool {
 		return m.is().termAt(len(m.is().log)) == m.n[1] && m.has("newer") == (m.n[0] > m.n[1]) && m.has("newer") == m.grants()
@@ -60,15 +71,20 @@ var claims = []struct {
 	{`It is already the leader.`, func(m *moment) bool { return m.was().role == "leader" }},
 	{`It is no longer a candidate in term #.`, func(m *moment) bool { return m.was().role != "candidate" || m.was().term > m.n[0] }},
 	{`The response is from term #, so @ becomes a follower in that term.`, func(m *moment) bool { return m.is().role == "follower" && m.is().term == m.n[0] }},
-	{`It has # votes? and needs 3 to win.`, func(m *moment) bool {
-		return m.is().role == "candidate" && m.n[0] < 3 && m.mayHaveVotes(m.n[0]) && m.frame.Nodes[m.subject].Votes == m.n[0]
+	{`It has # votes? and needs # to win.`, func(m *moment) bool {
+		lacksVotes := m.n[0] < m.n[1] && m.n[1] == m.is().majority()
+		return m.is().role == "candidate" && lacksVotes && m.mayHaveVotes(m.n[0]) && m.frame.Nodes[m.subject].Votes == m.n[0]
 	}},
 	{`The vote is split between @: no leader can be elected until a new term starts.`, func(m *moment) bool {
 		_, won := m.history.leaders[m.is().term]
 		return !won && len(m.who) > 1 && m.each(m.who, func(c int) bool { return m.now[c].role == "candidate" && m.now[c].term == m.is().term })
 	}},
-	{`@ is elected leader of term #: it has 3 of the 5 votes. It appends a no-op \(an empty entry\) at index # and sends it to the others.`, func(m *moment) bool {
-		return m.is().role == "leader" && m.is().term == m.n[0] && m.mayHaveVotes(3) && len(m.is().log) == m.n[1] && m.is().termAt(m.n[1]) == m.n[0]
+	{`@ is elected leader of term #: it has # of the # votes.`, func(m *moment) bool {
+		isMajority := m.n[1] == m.is().majority() && m.n[2] == len(m.is().members)
+		return m.is().role == "leader" && m.is().term == m.n[0] && isMajority && m.mayHaveVotes(m.n[1])
+	}},
+	{`It appends a no-op \(an empty entry\) at index # and sends it to (the others|@).`, func(m *moment) bool {
+		return len(m.is().log) == m.n[0] && m.is().termAt(m.n[0]) == m.is().term && m.namesOtherMembers()
 	}},
 	{`@ steps down: it was leader in term #, but a message from @ carries term #.`, func(m *moment) bool {
 		return m.was().role == "leader" && m.was().term == m.n[0] && m.is().role == "follower" && m.n[0] < m.n[1] && m.now[m.who[1]].term >= m.n[1]
@@ -110,7 +126,7 @@ var claims = []struct {
 		return m.who[0] == m.subject && m.n[0] == m.n[2] && m.n[1] != m.n[3] && m.was().termAt(m.n[0]) == m.n[3]
 	}},
 	{`@ backtracks and sends @ %: after a refusal, it looks for the last entry that both logs share.`, func(m *moment) bool {
-		return m.is().role == "leader" && len(m.is().log) >= m.n[1] && m.n[0] < m.n[1]
+		return m.is().role == "leader" && len(m.is().log) >= m.n[1] && m.n[0] < int(m.was().next[m.who[1]])
 	}},
 	{`@ deletes its %: (it|its entry \d+) is from term #, and the leader's entry #, which replaces it, is from term #.` +
 		`( (It was|They were) never committed)?`, func(m *moment) bool {
@@ -121,16 +137,23 @@ var claims = []struct {
 	}},
 	{`, so the (\w+ in (it|them)|moves in those entries) never took effect.`, func(m *moment) bool { return m.frame.Nodes[m.subject].GoneFrom > 0 }},
 	{`A majority has entry #, but @ cannot commit it yet: the entry is from term #, and @ is leader in term #. The entry can only be committed along with a later entry from the leader's own term.`, func(m *moment) bool {
-		return m.is().role == "leader" && m.is().term == m.n[2] && m.n[1] < m.n[2] && m.copies(m.n[0], m.n[1]) >= 3 && len(m.history.committed) < m.n[0]
+		return m.is().role == "leader" && m.is().term == m.n[2] && m.n[1] < m.n[2] && m.copies(m.n[0], m.n[1]) >= m.is().majority() && len(m.history.committed) < m.n[0]
 	}},
 	{`@ learns that @ has entry #.`, func(m *moment) bool { return m.is().role == "leader" && m.is().commit == m.was().commit }},
 	{`The entry is already committed.`, func(m *moment) bool { return m.was().commit >= numbersIn(m.frame.Head)[0] }},
-	{`The entry is known to be in # logs; it must be in 3 to be committed.`, func(m *moment) bool { return m.n[0] < 3 && m.is().commit < numbersIn(m.frame.Head)[0] }},
+	{`The entry is known to be in # (of the # members' )?logs; it must be in # to be committed.`, func(m *moment) bool {
+		leader, index, needed := m.is(), numbersIn(m.frame.Head)[0], m.n[len(m.n)-1]
+		known := those(func(c int) bool { return leader.counts(c) && (c == m.subject || int(leader.match[c]) >= index) })
+		if m.has("members") && m.n[1] != len(leader.members) {
+			return false
+		}
+		return m.n[0] == len(known) && m.n[0] < needed && needed == leader.majority() && leader.commit < index
+	}},
 	{`It is no longer the leader of term #, so nothing changes.`, func(m *moment) bool {
 		return (m.was().role != "leader" || m.was().term > m.n[0]) && m.is().role == m.was().role && m.is().term == m.was().term
 	}},
-	{`@'s commit index rises to #: after @'s response, @ knows that a majority has stored entry #, which is from @'s own term \(#\).`, func(m *moment) bool {
-		return m.was().commit < m.n[0] && m.is().commit == m.n[0] && m.is().term == m.n[2] && m.is().termAt(m.n[0]) == m.n[2] && m.copies(m.n[0], m.n[2]) >= 3
+	{`@'s commit index rises to #: (after @'s response, @ knows that )?a majority has stored entry #, which is from @'s own term \(#\).`, func(m *moment) bool {
+		return m.was().commit < m.n[0] && m.is().commit == m.n[0] && m.is().term == m.n[2] && m.is().termAt(m.n[0]) == m.n[2] && m.copies(m.n[0], m.n[2]) >= m.is().majority()
 	}},
 	{`@'s [a-z ]+ now counts(, and stops the plan|, and the plan is \w+)?.`, func(m *moment) bool {
 		standing := m.frame.Plan
@@ -193,7 +216,7 @@ var claims = []struct {
 		`The clock is Parley's, and the votes are hashicorp/raft's.`, func(m *moment) bool {
 		k, least, most := m.frame.Clock, m.n[0], m.n[len(m.n)-1]
 		return reflect.DeepEqual(m.before, m.now) && k.Longest == most && m.each(others(), func(c int) bool {
-			hasTimer := m.now[c].role == "follower" || m.now[c].role == "candidate"
+			hasTimer := m.now[c].role == "follower" && m.now[c].counts(c) || m.now[c].role == "candidate"
 			return !hasTimer || k.Now+least <= k.Ends[c] && k.Ends[c] <= k.Now+most
 		})
 	}},
@@ -223,7 +246,7 @@ func compileClaims() (all []*regexp.Regexp) {
 }
 
 // falseIn returns the first words of a step that are false, or that no claim reads. It notes which claims it has used.
-func falseIn(m *moment, used map[int]bool) string {
+func falseIn(m *moment, used map[string]bool) string {
 	rest := m.frame.Head + m.frame.Rest
 	m.subject = append(capitalsIn(rest), london)[0]
 	for ; rest != "" && rest != "."; rest = strings.TrimSpace(rest[len(m.words):]) {
@@ -232,7 +255,7 @@ func falseIn(m *moment, used map[int]bool) string {
 			return rest
 		}
 		groups := expressions[i].FindStringSubmatch(rest)
-		m.words, m.who, m.n, used[i] = groups[0], capitalsIn(groups[0]), nil, true
+		m.words, m.who, m.n, used[claims[i].pattern] = groups[0], capitalsIn(groups[0]), nil, true
 		for g, kind := range expressions[i].SubexpNames() {
 			if numbers := numbersIn(groups[g]); kind == "n" {
 				m.n = append(m.n, numbers...)
@@ -298,7 +321,7 @@ func (m *moment) mayHaveVotes(votes int) bool {
 }
 
 func (m *moment) copies(index, term int) int {
-	return len(those(func(c int) bool { return m.now[c].termAt(index) == term }))
+	return len(those(func(c int) bool { return m.is().counts(c) && m.now[c].termAt(index) == term }))
 }
 
 func (m *moment) moveAt(n truth, index int) (made move) {

@@ -55,6 +55,11 @@ func press(what string, capital int) cue {
 	return c
 }
 
+// change lets a leader remove or add a node.
+func change(what string, leader, c int) cue {
+	return once(func(s *Stage) { s.act(Press{Do: what, Capital: leader, Other: c}) })
+}
+
 // remark is a step in which the scene explains something.
 func remark(head, more string) cue {
 	return once(func(s *Stage) { s.tell(raftsteps.Step{Head: head, More: []string{more}}).Remark = true })

@@ -105,6 +105,9 @@ func progressOf(r *raft.Raft, leader int) (next, match []uint64) {
 	next, match = make([]uint64, capitals), make([]uint64, capitals)
 	for _, c := range others(leader) {
 		id := reflect.ValueOf(raft.ServerID(idOf(c)))
+		if !state.FieldByName("replState").MapIndex(id).IsValid() { // not a member
+			continue
+		}
 		next[c] = state.FieldByName("replState").MapIndex(id).Elem().FieldByName("nextIndex").Uint()
 		match[c] = state.FieldByName("commitment").Elem().FieldByName("matchIndexes").MapIndex(id).Uint()
 	}

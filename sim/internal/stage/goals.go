@@ -6,6 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/internal/core/raftsteps"
 )
 
@@ -199,4 +200,44 @@ func decidedTooEarly(s *Stage) string {
 		return "The veto is committed, so every later leader has it."
 	}
 	return "A different entry 4 was committed before the veto reached three logs."
+}
+
+// hasCommitted reports whether a log has a committed entry of which something is true.
+func (s *Stage) hasCommitted(is func(index uint64, e entry) bool) bool {
+	for _, n := range s.shown {
+		for i, e := range n.log {
+			if index := uint64(i + 1); s.plan.isCommitted(index, e.term) && is(index, e) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// twoCommit counts copies, since a leader could otherwise commit with the responses of nodes that have crashed since.
+func twoCommit(s *Stage) []Tick {
+	isVetoOfTwo := func(index uint64, e entry) bool {
+		return e.move.Verb == terms.VerbVeto && s.count(func(n state) bool { return n.termAt(index) == e.term }) == 2
+	}
+	return []Tick{
+		atLeast("Three nodes are down", s.count(func(n state) bool { return n.role == raft.Shutdown }), 3),
+		{Text: "A committed veto is in only two logs", Held: s.hasCommitted(isVetoOfTwo)},
+	}
+}
+
+func removalUndone(s *Stage) []Tick {
+	counting := s.count(func(n state) bool { return n.counts(washington) })
+	removed := atLeast("First: Washington's removal is in two logs", len(s.nodes)-counting, 2).once()
+	restored := Tick{Text: "Then: all nodes count Washington again"}
+	if wasRemoved := s.verdict != nil && s.verdict.Ticks[0].Held; wasRemoved || removed.Held {
+		restored = atLeast(restored.Text, counting, len(s.nodes))
+	}
+	return []Tick{removed, restored}
+}
+
+func removalIsCommitted(s *Stage) string {
+	if !s.hasCommitted(func(_ uint64, e entry) bool { return !e.members.has(washington) }) {
+		return ""
+	}
+	return "Washington's removal is committed, so every later leader has it."
 }

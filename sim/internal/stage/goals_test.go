@@ -60,6 +60,11 @@ func TestNearMisses(t *testing.T) {
 		{"p-forget", "t1d1", "--", "only term 2 has had a leader"},
 		{"p-forget", "t1t2d1d5d3n2", "x-", "London remembers its vote"},
 		{"p-forget", "t1n12t2n3", "x-", "the winners have different terms"},
+		{"p-shrink", "v0n4c2c3c4n9", "x-", "the nodes respond before they crash"},
+		{"p-shrink", "c2c3c4o04v0n20", "x-", "the removal comes too late"},
+		{"p-shrink", "o04n7o03n5c2v0n9", "-x", "the removed nodes still run"},
+		{"p-undo", "i0o04t2n20r0n20", "--", "only London had the removal"},
+		{"p-undo", "o04d1i0i1t2n20h12n20", "x-", "London still has the removal"},
 	} {
 		t.Run(c.id+" "+c.why, func(t *testing.T) {
 			v, got := verdictOn(t, c.id, c.clicks), ""
@@ -86,6 +91,7 @@ func TestDeadEndsComeAtOnce(t *testing.T) {
 		{"p-erase", "n", "n", "A majority has stored the veto entry"},
 		{"p-erase", "t4d1", "d2", "A majority has stored the veto entry"},
 		{"p-erase", "d1i0t4d8d9d7d10d11i4t1n10x13d24d27d28r0", "d23", "A majority has stored the veto entry"},
+		{"p-undo", "o04n4", "n", "removal is committed"},
 		{"p-stale", "e0n2t1", "d5", "stopped waiting"},
 		{"p-stale", "t1", "e1", "stopped waiting"},
 		{"p-stale", "e1", "m1", "amendment was lost"},

@@ -91,7 +91,10 @@ func BenchmarkPuzzleClick(b *testing.B) {
 	var house House
 	defer house.Close()
 	for b.Loop() {
-		for _, p := range puzzles[:len(puzzles)-1] { // free play has no disk that forgets
+		for _, p := range puzzles {
+			if p.Forgets { // free play has no such disk
+				continue
+			}
 			solution, _ := parseAddress(p.Solution)
 			for i, start := range []string{p.ID, fmt.Sprintf("free%d.0.%s", p.start.size, p.start.clicks)} {
 				a, err := house.Ask(opening(start))
