@@ -79,3 +79,62 @@ func TestEveryRemarkIsWithheldOrListed(t *testing.T) {
 		})
 	}
 }
+
+// untitledFile has a variable in each place where a value can be written directly. North is the reader.
+const untitledFile = `format: 2
+capitals: {north: {policy: {red_lines: [{zone: $proposal}]}}, south: {}, chair: {}}
+procedure: {rule: unanimous, members: [north, south], window: 9d}
+plans:
+  truce: {terms: {zone: $proposal, $term: open}, requires: [{term: {zone: [$proposal, $amendment, $requirement]}}]}
+  second: {based_on: truce, terms: {zone: $variant}}
+  spare: {terms: {zone: $requirement}} # an undeclared term has only the values of its plans
+  other: {terms: {zone: $condition}}
+script:
+  - {at: day 1, propose: truce, by: chair}
+  - {at: day 1, propose: second, by: south}
+  - {at: day 2, propose: third, terms: {zone: $inline}, by: chair}
+  - {at: day 4, amend: truce, set: {zone: $amendment}, by: south}
+  - {at: day 5, consent: truce, if: {zone: [$amendment, $condition]}, by: south}
+  - {at: day 6, pledge: {aid: $pledge}, by: south}
+`
+
+const untitledTerms = `terms:
+  zone: {choice: [$proposal, $amendment, $requirement, $variant, $inline, $condition]}
+  aid: {choice: [$pledge, fuel]}
+  $term: {choice: [open, shut]}
+`
+
+func TestALimitIsWithheldWithoutATitle(t *testing.T) {
+	t.Parallel()
+	for seed := range max(6, depth.Cases(uint64(20))) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 4))
+			written, isPrivate := map[string]string{}, map[string]bool{}
+			s := scenarioOf(t, os.Expand(untitledFile+oneOf(r, "", untitledTerms), func(place string) string {
+				if written[place] == "" {
+					word := oneOf(r, "fallback", "Bottom line", "red line", "walk-away", "BATNA", "perhaps", "perhaps")
+					remark := word + oneOf(r, "", "17") + " zzq" + place
+					id := strings.ReplaceAll(remark, " ", oneOf(r, "-", "_"))
+					written[place], isPrivate["zzq"+place] = oneOf(r, "10 km ("+remark+")", remark, id), word != "perhaps"
+					if place == "term" { // any other spelling would be a title
+						written[place] = id
+					}
+				}
+				return written[place]
+			}))
+			outputs, _ := everyOutput(t, s, oneOf(r, "north", "everyone"))
+			note := noteOfRun(t, s)
+			for remark, private := range isPrivate {
+				for way, output := range outputs {
+					if private && strings.Contains(output, remark) {
+						t.Errorf("%s discloses %s of %v", way, remark, written)
+					}
+				}
+				wantAll(t, note, remark)
+			}
+			if !isPrivate["zzqinline"] {
+				wantAll(t, outputs["md"], "zzqinline")
+			}
+		})
+	}
+}

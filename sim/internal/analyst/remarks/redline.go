@@ -15,7 +15,7 @@ var (
 
 	redLine    = grid.Pattern(`(?:^|\PL)red[\s\p{Pd}_]*line`) // not "shared line"
 	otherLimit = grid.Pattern(`\b(?:` + limitWords + `|` + walkWords + `|` + likeWalkWords + `)\b`)
-	dash       = grid.Pattern(`\p{Pd}`)
+	wordGap    = grid.Pattern(`[\p{Pd}_\d]`) // as in "walk-away", "bottom_line" and "fallback17"
 	// aside matches the punctuation that sets a remark off from a value, but not that of "4,500" or "3–6 months".
 	aside = grid.Pattern(`[()\[\]{};|—]|[,:!?/] |\pL[,:]\pL|\pL\pL\. | \p{Pd}+ `)
 )
@@ -25,7 +25,7 @@ func MentionsRedLine(words string) bool { return redLine().MatchString(Key(words
 
 // MentionsLimit reports whether they speak of a red line, a fallback, a bottom line or a walk-away.
 func MentionsLimit(words string) bool {
-	key := dash().ReplaceAllString(Key(words), " ")
+	key := wordGap().ReplaceAllString(Key(words), " ")
 	isLimit := func(word string) bool { return word != "threshold" } // as in a title
 	return redLine().MatchString(key) || slices.ContainsFunc(otherLimit().FindAllString(key, -1), isLimit)
 }

@@ -39,7 +39,7 @@ func Withheld(s *scenarios.Scenario) (ids []string) {
 	}
 	for _, x := range s.Charter.Terms {
 		mayBeRemarks := remarks.MayBe(x.Title) && !marked.has(name{term: x.ID})
-		looksPrivate := mayBeRemarks || remarks.MentionsLimit(x.Title)
+		looksPrivate := mayBeRemarks || remarks.MentionsLimit(x.Name())
 		if slices.Contains(s.Withheld, x.ID) || looksPrivate && !slices.Contains(s.NotWithheld, x.ID) {
 			ids = append(ids, x.ID)
 		}
@@ -51,9 +51,9 @@ func Withheld(s *scenarios.Scenario) (ids []string) {
 func (p *private) keptBack(whole *scenarios.Scenario) (notes []string) {
 	for _, id := range p.rows {
 		note := leftOut(whole, id)
-		if title := whole.Charter.Term(id).Title; remarks.MayBe(title) {
+		if x := whole.Charter.Term(id); remarks.MayBe(x.Title) {
 			note += " It may contain your private notes. If it is an issue, " + toSend
-		} else if remarks.MentionsLimit(title) {
+		} else if remarks.MentionsLimit(x.Name()) {
 			note += " Its title mentions a limit. Keep only the public wording, or " + toSend
 		}
 		notes = append(notes, note)
@@ -191,7 +191,7 @@ func (p *private) addValue(s *scenarios.Scenario, x *terms.Term, v terms.Value, 
 	}
 	title := x.Label(v)
 	namesLimit := remarks.MentionsRedLine(title) || isTabled && remarks.MentionsLimit(title)
-	isPrivate := inDoubt || namesLimit && title != v.Choice
+	isPrivate := inDoubt || namesLimit
 	givesIt := func(cell string) bool { return canGive(cell, x, v) && (ofReader || v.Kind == terms.KindChoice) }
 	if !isPrivate || slices.ContainsFunc(partyOf(s, reader).Written[x.ID], givesIt) || ofReader && !ofOthers {
 		return
