@@ -17,9 +17,13 @@ func oneOf(r *rand.Rand, all ...string) string { return all[r.IntN(len(all))] }
 
 // randomPrivateLabel returns a label that calls a plan private, with its brackets or its dash.
 func randomPrivateLabel(r *rand.Rand) string {
-	word := oneOf(r, "private", "confidential", "internal", "not proposed")
+	word := oneOf(r, "private", "confidential", "internal", "not proposed", "not yet proposed", "internal use")
 	label := fmt.Sprintf(oneOf(r, "%s", "%s", "%s draft", "draft %s", "%s, draft", "Draft, %s"), word)
 	label = oneOf(r, label, strings.ToUpper(label))
+	if word != "internal" && r.IntN(2) == 0 {
+		label = fmt.Sprintf(oneOf(r, "strictly %s", "still %s", "%s, do not share", "v2: %s", "%s for now", "%s only"), label)
+		return fmt.Sprintf(oneOf(r, " (%s)", " [%s]", "（%s）", " - %s", " – %s", "—%s"), label)
+	}
 	return fmt.Sprintf(oneOf(r, " (%s)", "(%s)", " [%s]", " { %s }", " <%s>", "（%s）", "【%s】", " - %s", " – %s", "—%s", "-%s"), label)
 }
 
@@ -79,22 +83,58 @@ func TestPrivateLabelKeepsAPlanPrivate(t *testing.T) {
 	}
 }
 
+func TestPrivatePhraseInTitleCountsWithoutAProposer(t *testing.T) {
+	for _, seed := range depth.Seeds(uint64(40)) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 0))
+			phrase := oneOf(r, "Private", "CONFIDENTIAL", "For internal use", "not proposed", "Not yet proposed")
+			title := fmt.Sprintf(oneOf(r, "%s draft", "%s: Plan B", "%s - Plan B", "Plan B, %s", "Plan B %s", "Our %s plan"), phrase)
+			layout := oneOf(r, "values", "issues", "parties", "long")
+			proposed := mustImport(t, sheetWithPlan(layout, title+oneOf(r, " (by North)", " (by the mediator)")), "").Text
+			if !showsPlan(t, proposed, "south") {
+				t.Errorf("South does not see the proposed plan in\n%s", proposed)
+			}
+			x := mustImport(t, sheetWithPlan(layout, title), oneOf(r, "", proposed))
+			if showsPlan(t, x.Text, "south") || !strings.Contains(fmt.Sprint(x.Notes), "is kept private") {
+				t.Errorf("%s is not kept private: %q\n%s", title, x.Notes, x.Text)
+			}
+			for _, text := range []string{proposed, x.Text} {
+				sheet := export(t, text, "csv", "").Content
+				if got := mustImport(t, sheet, text).Text; got != text {
+					t.Errorf("the scenario changes by %q\n%s", linesOnlyIn(got, text), sheet)
+				}
+			}
+		})
+	}
+}
+
 func TestWhichHeadingsArePrivate(t *testing.T) {
 	for heading, isPrivate := range map[string]bool{
-		"Second try (private)":           true,
-		"(private)":                      true,
-		"[Confidential] Plan B":          true,
-		"Plan B (internal) v2":           true,
-		"Plan B (by North, private)":     true,
-		"Plan B (private; by North)":     true,
-		"Plan B (draft - not proposed)":  true,
-		"Offer (private)":                true,
-		"Plan B (internal borders)":      false,
-		"Plan B - private sector":        false,
-		"Plan B - non-confidential":      false,
-		"Plan B (draft)":                 false,
-		"Plan B (public-private)":        false,
-		"“Plan B (internal)” (by North)": false,
+		"Second try (private)":            true,
+		"(private)":                       true,
+		"[Confidential] Plan B":           true,
+		"Plan B (internal) v2":            true,
+		"Plan B (by North, private)":      true,
+		"Plan B (private; by North)":      true,
+		"Plan B (draft - not proposed)":   true,
+		"Offer (private)":                 true,
+		"Plan B (internal borders)":       false,
+		"Plan B - private sector":         true,
+		"Plan B (by North, very private)": true,
+		"Plan B (by North in private)":    true,
+		"B (private (v2)) (by North)":     true,
+		"B (by North) private (v2)":       true,
+		"Private B (assumed for South)":   true,
+		"private_draft":                   true,
+		"Confidential":                    true,
+		"Plan B (by the private sector)":  false,
+		"Re-let private land (by North)":  false,
+		"Confidentiality plan":            false,
+		"Internal borders":                false,
+		"Plan B - non-confidential":       false,
+		"Plan B (draft)":                  false,
+		"Plan B (public-private)":         false,
+		"“Plan B (internal)” (by North)":  false,
 	} {
 		if text := mustImport(t, sheetWithPlan("values", heading), "").Text; showsPlan(t, text, "south") == isPrivate {
 			t.Errorf("%s: want private %v, got\n%s", heading, isPrivate, text)
@@ -129,6 +169,10 @@ func TestPrivateLabelInTitle(t *testing.T) {
 func TestPrivateLabelElsewhere(t *testing.T) {
 	for sheet, want := range map[string]string{
 		"Term,Value,Draft,North (confidential)\nZone,Wide,x,20\n,Narrow,,5\n":                        "D, “North (confidential)”: a party",
+		"Party,Zone\nPrivate sector,Wide\nSouth,Narrow\n":                                            "A2, “Private sector”: a party",
+		"Party,Zone\nFirms (private sector),Wide\nSouth,Narrow\n":                                    "A2, “Firms (private sector)”: a party",
+		"Party,Zone\nFrance (very confidential),Wide\nSouth,Narrow\n":                                "A2, “France (very confidential)”: a party",
+		"Term,Value,Private drafts,,Parties,\n,,A,B,North,South\nZone,Wide,x,,needs,\n,Low,,x,,\n":   "D, “B”: a private draft",
 		"Party,Zone\nFrance (confidential),Wide\nSouth,Narrow\n":                                     "A2, “France (confidential)”: a party",
 		"Issue,North (by North) (private),South\nZone,Wide,Narrow\n":                                 "B, “North (by North) (private)”: a party, and its assumed",
 		"Issue,North,South,Assessment (internal)\nZone,Wide,Narrow,Hard\n":                           "D, “Assessment (internal)”: not read",

@@ -70,10 +70,10 @@ func (r *reader) readNumber(a *Article, row Row, column int) terms.Number {
 	return row.From
 }
 
-// heading returns the title of a draft, with its author. A title with a private label is quoted, so that it returns as a title.
+// heading returns the title of a draft, with its author. A title that would make it private is quoted.
 func (d *Draft) heading() string {
 	title, label := d.Title, ""
-	if hasPrivateLabel(d.Title) {
+	if saysPrivate(d.Title) {
 		title, label = inQuotes(d.Title), " (by the mediator)"
 	}
 	switch {

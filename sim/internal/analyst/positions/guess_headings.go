@@ -183,7 +183,7 @@ func (x *guesser) nameColumns() {
 			c.Heading = lower + " " + upper
 		default:
 			c.group, c.Heading = c.Heading, lower
-			c.inPrivateGroup = hasPrivateLabel(upper)
+			c.inPrivateGroup = hasPrivateLabel(upper) || saysPrivate(upper) && !author().MatchString(lower)
 		}
 	}
 	if x.body > x.header+1 {

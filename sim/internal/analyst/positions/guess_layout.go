@@ -186,7 +186,7 @@ func (x *guesser) hasRowsOfValues(titles, values *Column, others []*Column) bool
 		return x.isMostly(c, func(word string) bool { return stanceOf(word).word != "" })
 	}
 	isDraft := func(c *Column) bool {
-		isNamed := draftHead().MatchString(key(c.Heading)) || author().MatchString(c.Heading) || hasPrivateLabel(c.Heading)
+		isNamed := draftHead().MatchString(key(c.Heading)) || author().MatchString(c.Heading) || labelSuggestsPlan(c.Heading)
 		return isNamed && x.isMostly(c, isX)
 	}
 	return x.repeats(titles) || slices.ContainsFunc(others, isDraft) || x.isMostly(values, isStretch) && slices.ContainsFunc(others, hasLimits)

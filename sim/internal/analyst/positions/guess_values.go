@@ -150,7 +150,7 @@ func (s *settler) settle(c *Column) {
 	named := draftHead().MatchString(head) || draftHead().MatchString(key(c.group)) || author().MatchString(head) || assumedFor().MatchString(head)
 	picksOne := !walks && !x.several && x.ones+x.picks > 0 && x.ones+x.picks+x.zeros == x.filled
 	// A party's heading can have "(confidential)" too, so then the cells must be those of a draft.
-	named = named || namesPrivatePlan(c.Heading) || hasPrivateLabel(c.Heading) && (picksOne || s.hasAny(c, isX) && x.words == 0)
+	named = named || namesPrivatePlan(c.Heading) || labelSuggestsPlan(c.Heading) && (picksOne || s.hasAny(c, isX) && x.words == 0)
 	switch known := s.knownRole(c); {
 	case s.wanted[c] != "":
 	case known != "":

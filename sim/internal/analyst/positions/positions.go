@@ -108,7 +108,7 @@ type Draft struct {
 	Choices   map[*Article]Choice // an article without one is left out
 	isAssumed bool                // it is made of a party's column in words
 	isUnsaid  bool                // its heading does not say whether somebody has tabled it
-	isPrivate bool                // its heading has a private label
+	isPrivate bool                // its heading makes it private
 }
 
 // Choice is a row of an article and, in a range, the number.
