@@ -12,6 +12,7 @@ import (
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
 	"github.com/parley-sim/parley/sim/internal/sheet"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // Exported is a file to hand to somebody, and what its sender should know first.
@@ -31,7 +32,8 @@ type ExportOptions struct {
 	Format string // "html", "md" or "docx" for the briefing; "csv" or "xlsx" for the spreadsheet
 
 	// If Reader is "", the result holds the limits of every party. For the id of a capital, it holds
-	// only those of that capital, and for [scenarios.Everyone] nobody's.
+	// only those of that capital, and for [scenarios.Everyone] nobody's. If Reader is "", a spreadsheet
+	// leaves out the capitals that have no vote.
 	Reader string
 
 	Simulated bool                // a party's briefing also holds the computed answers of the others
@@ -124,6 +126,9 @@ func (x *Exported) spreadsheet(ctx context.Context, s *scenarios.Scenario, forma
 		return err
 	}
 	x.Notes, x.Rows, x.Words, x.Texts = sh.Notes, sh.Rows, sh.Words, sh.Texts
+	if len(sh.LeftOut) > 0 {
+		x.Holds = "Contains the voting parties’ limits, but not those of " + text.Join(sh.LeftOut, "or") + "."
+	}
 	if format == "xlsx" {
 		x.Bytes, err = sh.XLSX()
 		return err

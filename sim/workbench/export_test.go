@@ -172,3 +172,47 @@ func TestValuesAsLines(t *testing.T) {
 		}
 	}
 }
+
+func TestASheetHasOrNamesEachPartysLimits(t *testing.T) {
+	for _, seed := range depth.Seeds(uint64(30)) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 0))
+			text, hasLimits := "format: 2\ncapitals:\n", map[string]bool{}
+			for _, name := range []string{"Avel", "Borin", "Cestra", "Mediator"} {
+				limits := oneOf(r, "policy: {red_lines: [{zone: wide}]}", "policy: {needs: [{zone: narrow}]}",
+					"policy: {unsure: {needs: [{zone: narrow}]}}", "scores: {zone: {wide: 20}}", "policy: {}", "")
+				text += fmt.Sprintf("  %s: {%s}\n", strings.ToLower(name), limits)
+				hasLimits[name] = strings.Contains(limits, "zone")
+			}
+			text += "terms: {zone: {choice: [narrow, wide]" + oneOf(r, "", ", reserved_to: avel") + "}}\n"
+			procedure := oneOf(r, "", "procedure: {rule: unanimous, members: [avel, borin], window: 5d}\n")
+			text += procedure + oneOf(r, "", "plans: {truce: {terms: {zone: wide}}}\n")
+			x := export(t, text, "csv", "")
+			back, err := scenarios.Parse("-", []byte(mustImport(t, x.Content, "").Text))
+			if err != nil {
+				t.Fatal(err)
+			}
+			returns := map[string]bool{}
+			for _, p := range back.Parties {
+				returns[back.Charter.Name(p.Capital)] = p.Scores != nil || p.Policy != nil && len(p.Policy.RedLines)+len(p.Policy.Needs) > 0
+			}
+			isWhole := true
+			for name, has := range hasLimits {
+				isLost := has && !returns[name]
+				isWhole = isWhole && !isLost
+				if isLost && procedure == "" || isLost != strings.Contains(x.Holds, name) {
+					t.Errorf("the limits of %s are lost: %v. %s\n%s\n%s", name, isLost, x.Holds, text, x.Content)
+				}
+			}
+			if isWhole != strings.Contains(x.Holds, "every party") {
+				t.Errorf("%s\n%s", x.Holds, text)
+			}
+			if got := mustImport(t, x.Content, text).Text; got != text {
+				t.Errorf("its own sheet changes the scenario by %q", linesOnlyIn(got, text))
+			}
+			const next = "Term,Value,Offer (by Avel),Avel,Borin,Cestra,Mediator,Dorn\nzone,narrow,x,refuses,,,,needs\n"
+			got := export(t, mustImport(t, next, text).Text, "csv", "").Content
+			mustHave(t, "the next round", got, "Offer (by Avel)", "Dorn", "x,refuses")
+		})
+	}
+}

@@ -29,10 +29,8 @@ func importInto(ctx context.Context, g *grid.Grid, o ImportOptions) *importing {
 	if x.sheet, x.err = positions.Read(g, o.forSheet(old)); x.err != nil {
 		return x
 	}
-	if len(q.s.Plans) == 0 {
-		x.err = positions.ErrOtherText
-	} else if x.questions, x.err = x.sheet.Bind(old, idsOf(q.s), o.Same); x.err == nil && x.questions == nil {
-		form, _ := outlineOf(q.s, "") // the file has a plan
+	if x.questions, x.err = x.sheet.Bind(old, idsOf(q.s), o.Same); x.err == nil && x.questions == nil {
+		form := outlineForSheet(q.s)
 		m := &merger{formEditor: &formEditor{form, q.file(), nil}, old: old, now: x.sheet, was: map[*positions.Article]*positions.Article{}}
 		var after *scenarios.Scenario
 		if after, x.err = m.merge(); x.err == nil {
@@ -48,6 +46,20 @@ func importInto(ctx context.Context, g *grid.Grid, o ImportOptions) *importing {
 		}
 	}
 	return x
+}
+
+// outlineForSheet returns the outline with the procedure that a sheet's new plans and parties join.
+// If the scenario has no procedure, that one is empty.
+func outlineForSheet(s *scenarios.Scenario) *outline {
+	if len(s.Plans) > 0 {
+		form, _ := outlineOf(s, "") // it fails only without a plan
+		return form
+	}
+	form := &outline{s: s, procedure: &terms.Procedure{}}
+	if len(s.Charter.Procedures) > 0 {
+		form.procedure = &s.Charter.Procedures[0]
+	}
+	return form
 }
 
 // changes lists what differs between two scenarios.
@@ -181,11 +193,14 @@ func (m *merger) drafts() {
 			m.author(d, old)
 		} else {
 			old = &positions.Draft{}
-			working := ""
-			if d.Working {
-				working = ", working: true"
+			keys := "title: " + scenarios.WriteText(d.Title)
+			if m.procedure.Name != "" {
+				keys += ", procedure: " + m.procedure.Name
 			}
-			m.set(fmt.Sprintf("{title: %s, procedure: %s%s}", scenarios.WriteText(d.Title), m.procedure.Name, working), "plans", d.ID)
+			if d.Working {
+				keys += ", working: true"
+			}
+			m.set("{"+keys+"}", "plans", d.ID)
 			m.later(fmt.Sprintf("{at: 0h, propose: %s, by: %s}", d.ID, cmp.Or(d.By, &positions.Party{ID: proposerOf(m.s)}).ID), "script", "999999")
 		}
 		if old.ID != "" && positions.Renamed(old.Title, d.Title) {
@@ -280,7 +295,8 @@ func proposerOf(s *scenarios.Scenario) string {
 			all = append(all, step.By[0])
 		}
 	}
-	if mediators := mediatorsOf(&s.Charter); len(mediators) > 0 && len(s.Charter.Procedures[0].Proposers) == 0 {
+	anyMayPropose := len(s.Charter.Procedures) == 0 || len(s.Charter.Procedures[0].Proposers) == 0
+	if mediators := mediatorsOf(&s.Charter); len(mediators) > 0 && anyMayPropose {
 		all = append(slices.DeleteFunc(all, func(id string) bool { return !slices.Contains(mediators, id) }), mediators...)
 	}
 	return append(all, capitalsThat(&s.Charter, func(id string) bool { return s.Charter.Capital(id).Role != terms.Observer })...)[0]

@@ -28,10 +28,13 @@ The output file's extension selects the format:
   .docx, .html, .md  a briefing in Word, HTML or Markdown format
   .xlsx, .csv        a spreadsheet that "parley import" can read
 
-By default, the output includes every party's red lines and needs. With
---for, it includes only what was said and proposed, plus that party's own red
-lines and needs. Parley then lists the free text, rows and other parties'
-statements that the copy discloses, so that you can review them.
+By default, the output includes every party's red lines and needs. A
+spreadsheet has only the capitals that vote, and Parley names any others whose
+limits it leaves out.
+
+With --for, the output includes only what was said and proposed, plus that
+party's own red lines and needs. Parley then lists the free text, rows and other
+parties' statements that the copy discloses, so that you can review them.
 
 Exit status:
   0  the file was written

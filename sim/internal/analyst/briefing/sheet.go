@@ -9,6 +9,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
 	"github.com/parley-sim/parley/sim/internal/analyst/positions"
+	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -19,12 +20,18 @@ type Spreadsheet struct {
 	Rows  []string // see [Briefing]
 	Words []string
 	Texts []string
+
+	LeftOut []string // of the mediator's sheet: the names of the capitals that have limits, but no vote and so no column
 }
 
 // Sheet returns the positions of a scenario as a sheet. Of the options, only Reader and Without count.
 func Sheet(ctx context.Context, s *scenarios.Scenario, o Options) (*Spreadsheet, error) {
 	if o.Reader == "" {
-		return sheetOf(s, nil)
+		x, err := sheetOf(s, nil)
+		if err == nil {
+			x.LeftOut = leftOutOf(s, x.Sheet)
+		}
+		return x, err
 	}
 	cut, err := leaveOut(s, Options{Reader: o.Reader, Without: o.Without})
 	if err != nil {
@@ -67,6 +74,19 @@ func sheetOf(s *scenarios.Scenario, parties []string) (*Spreadsheet, error) {
 	note := "A sheet cannot represent " + text.Join(BeyondSheet(s, sh),
 		"or") + ". These are kept if you import the sheet back into its scenario."
 	return &Spreadsheet{Sheet: sh, Notes: []string{note}}, nil
+}
+
+// leftOutOf names the capitals that have limits or points, but no column in a sheet.
+func leftOutOf(s *scenarios.Scenario, sh *positions.Sheet) []string {
+	var ids []string
+	for _, p := range s.Parties {
+		hasLimits := p.Policy != nil && len(p.Policy.RedLines)+len(p.Policy.Needs) > 0
+		hasPoints := len(p.Scores) > 0 || p.WalkAway != nil
+		if (hasLimits || hasPoints) && sh.Party(p.Capital) == nil {
+			ids = append(ids, p.Capital)
+		}
+	}
+	return each(feasible.Alphabetical(&s.Charter, ids), report.WordsIn(s).Name)
 }
 
 // forSheet returns the scenario of a party's version, with the articles of its papers and their authors.

@@ -99,9 +99,15 @@ func (sh *Sheet) TitlesWithIDs() []string {
 	return slices.DeleteFunc(slices.Concat(parties, drafts, articles), func(title string) bool { return !sh.withID[title] })
 }
 
-// addParties adds the capitals that have a vote, and after them the others.
+// addParties adds the capitals that have a vote, and after them the others. Without a procedure, all but observers
+// have one, as they would on a plan that is added to the scenario.
 func (sh *Sheet) addParties(s *scenarios.Scenario, w report.Words) {
 	var voters, others []string
+	for _, c := range s.Charter.Capitals {
+		if len(s.Charter.Procedures) == 0 && c.Role != terms.Observer {
+			voters = append(voters, c.ID)
+		}
+	}
 	for _, procedure := range s.Charter.Procedures {
 		for _, stage := range procedure.Stages {
 			voters = append(voters, stage.Members...)
