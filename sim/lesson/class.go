@@ -34,7 +34,7 @@ func Class(all []Summary) []chart.Section {
 			}
 			line := chart.Para{Text: where + ": " + text.OneLine(g.Error), Look: chart.Bad, Mark: "-"}
 			failed.Blocks = append(failed.Blocks, line)
-			if g.Student == "" {
+			if g.Student == "" || g.Lesson == 0 && g.ID == "" {
 				continue
 			}
 		}
@@ -66,7 +66,8 @@ func Class(all []Summary) []chart.Section {
 				"If these are different students, change the name in one file.", student, n, of)
 			if paths := slices.Sorted(maps.Keys(files[student])); slices.ContainsFunc(paths, func(path string) bool { return filepath.Ext(path) != ".json" }) {
 				note = fmt.Sprintf("%s: found multiple submissions (%s) and used the highest score. If these are different students, "+
-					"put each student's work in a directory named after them.", student, text.Join(paths, "and"))
+					"put each student's work in a directory named after them, and give its level with --students-at.",
+					student, text.Join(paths, "and"))
 			}
 			points.Blocks = append(points.Blocks, chart.Para{Text: note, Look: chart.Unsure})
 		}

@@ -337,6 +337,9 @@ func OpenAll(path string) ([]*Folder, error) {
 	return openSaved(b, path)
 }
 
+var errNotSaved = errors.New("this file does not contain an exercise; expected an exercise directory, " +
+	`or a file saved with "Save for your teacher" in the browser`)
+
 // openSaved opens the exercises in the content of a file that the workbench has saved.
 func openSaved(b []byte, path string) (_ []*Folder, err error) {
 	var saved struct {
@@ -346,8 +349,7 @@ func openSaved(b []byte, path string) (_ []*Folder, err error) {
 	if err := decode(b, &saved); errors.Is(err, errNewer) {
 		return nil, &InputError{err}
 	} else if err != nil || len(saved.Exercises) == 0 {
-		return nil, inputf("this file does not contain an exercise; expected an exercise directory, " +
-			`or a file saved with "Save for your teacher" in the browser`)
+		return nil, &InputError{errNotSaved}
 	}
 	var all []*Folder
 	for _, one := range saved.Exercises {

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"os"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -22,51 +22,138 @@ type piece struct {
 	folder *Folder // nil if the exercise is not known
 	err    error
 
-	// Only for a folder in a zip or a download:
-	beside []entry // its files, with their paths in it
-	state  []byte  // its StateFile
+	beside   []entry // for a folder: its files, with their paths in it
+	isOnDisk bool    // it is in no zip and no download
 }
 
-// piecesIn finds the work among some files: each folder with a StateFile, and each file of the
-// workbench. Zips and JSON files that cannot be read are pieces, too. rest has the other files.
+var (
+	// otherArchive matches the name of an archive that Parley cannot unpack.
+	otherArchive = regexp.MustCompile(`(?i)\.(7z|rar|zipx|tar|tgz|tbz2?|txz|tar\.\w+)$`)
+
+	// likeSaved matches the content of a file of the workbench, even if it is cut short.
+	likeSaved = regexp.MustCompile(`"exercises"\s*:`)
+)
+
+// piecesIn finds the work among some files: each folder of an exercise, and each file of the workbench.
+// Work that cannot be read is a piece, too. rest has the other entries outside of exercises.
 func (b *budget) piecesIn(entries []entry) (all []piece, rest []entry) {
-	var dirs []string
+	dirs, isState := b.exerciseDirs(entries)
+	beside := map[string][]entry{}
+	for _, dir := range dirs {
+		beside[dir] = []entry{}
+	}
+	var files []piece
 	for _, e := range entries {
-		if dir := path.Dir(e.path); e.open != nil && originalName(path.Base(e.path)) == StateFile && !slices.Contains(dirs, dir) {
+		var found []piece
+		if !isState[e.path] {
+			found, e.err = b.piecesInFile(e)
+			files = append(files, found...)
+		}
+		around := slices.DeleteFunc(foldersAround(e.path), func(dir string) bool { return beside[dir] == nil })
+		if len(around) == 0 && found == nil {
+			rest = append(rest, e)
+		}
+		for _, dir := range around {
+			if e.open != nil && found == nil {
+				beside[dir] = append(beside[dir], entry{path: strings.TrimPrefix(e.path, dir+"/"), open: e.open})
+			}
+		}
+	}
+	for _, dir := range dirs {
+		p := piece{path: dir, beside: beside[dir]}
+		p.folder, p.err = b.openFolder(p.beside)
+		all = append(all, p)
+	}
+	lost, rest := withoutProgress(rest)
+	return slices.Concat(all, files, lost), rest
+}
+
+// exerciseDirs returns the folders with a StateFile, and the paths of these files.
+func (b *budget) exerciseDirs(entries []entry) (dirs []string, isState map[string]bool) {
+	isState, hasAnswers := map[string]bool{}, dirsWith(entries, lessons.AnswersFile)
+	for _, e := range entries {
+		dir, name := path.Dir(e.path), path.Base(e.path)
+		if e.open == nil || originalName(name) != StateFile {
+			continue
+		}
+		if name != StateFile { // lesson-1.json can also be a saved file
+			canBeRenamed := hasAnswers[dir] || e.sentAs != ""
+			if saved, _ := b.savedIn(e); !canBeRenamed || saved != nil && saved[0].err == nil {
+				continue
+			}
+		}
+		isState[e.path] = true
+		if !slices.Contains(dirs, dir) {
 			dirs = append(dirs, dir)
 		}
 	}
-	inside := func(e entry, dir string) (string, bool) {
-		if dir == "." {
-			return e.path, true
-		}
-		return strings.CutPrefix(e.path, dir+"/")
-	}
-	for _, dir := range dirs {
-		p := piece{path: dir}
-		for _, e := range entries {
-			if name, ok := inside(e, dir); ok && e.open != nil {
-				p.beside = append(p.beside, entry{path: name, open: e.open})
-			}
-		}
-		state, _ := fileNamed(p.beside, StateFile)
-		if p.state, p.err = b.read(state, maxState); p.err == nil {
-			p.folder, p.err = folderOf(p.state)
-		}
-		all = append(all, p)
-	}
+	return dirs, isState
+}
+
+// dirsWith returns the folders that have a file with this name, or a renamed copy of it.
+func dirsWith(entries []entry, name string) map[string]bool {
+	dirs := map[string]bool{}
 	for _, e := range entries {
-		switch name := originalName(path.Base(e.path)); {
-		case e.err != nil:
-			all = append(all, piece{path: e.path, err: e.err})
-		case e.open == nil || name == StateFile:
-		case path.Ext(name) == ".json":
-			all = append(all, b.savedIn(e)...)
-		case !slices.ContainsFunc(dirs, func(dir string) bool { _, ok := inside(e, dir); return ok }):
+		if e.isFile() && originalName(path.Base(e.path)) == name {
+			dirs[path.Dir(e.path)] = true
+		}
+	}
+	return dirs
+}
+
+// withoutProgress returns a piece for each folder that has answers but has lost its StateFile, and the other entries.
+func withoutProgress(entries []entry) (lost []piece, rest []entry) {
+	hasAnswers, hasSource := dirsWith(entries, lessons.AnswersFile), dirsWith(entries, lessons.File)
+	isSource := func(dir string) bool { return hasSource[dir] }
+	byDir := map[string][]entry{}
+	for _, e := range entries {
+		dir := path.Dir(e.path)
+		isYAML := path.Ext(originalName(e.path)) == ".yaml"
+		if isYAML && hasAnswers[dir] && !slices.ContainsFunc(foldersAround(e.path), isSource) {
+			byDir[dir] = append(byDir[dir], e)
+		} else {
 			rest = append(rest, e)
 		}
 	}
-	return all, rest
+	for _, dir := range slices.Sorted(maps.Keys(byDir)) {
+		lost = append(lost, piece{path: dir, err: noWorkIn(byDir[dir])})
+	}
+	return lost, rest
+}
+
+// piecesInFile returns the work in one file. For a JSON file of another kind, it returns why there is none.
+func (b *budget) piecesInFile(e entry) ([]piece, error) {
+	switch name := path.Base(e.path); {
+	case e.err != nil:
+		return []piece{{path: e.path, err: e.err}}, nil
+	case e.open == nil:
+	case otherArchive.MatchString(name):
+		err := fmt.Errorf("cannot unpack %s. Replace it with its contents, or ask the student for a zip file", name)
+		return []piece{{path: e.path, err: err}}, nil
+	case path.Ext(originalName(name)) == ".json":
+		return b.savedIn(e)
+	}
+	return nil, nil
+}
+
+// openFolder reads the StateFile among the files of a folder.
+func (b *budget) openFolder(files []entry) (*Folder, error) {
+	e, _ := fileNamed(files, StateFile)
+	state, err := b.read(e, maxState)
+	if err != nil {
+		return nil, err
+	}
+	return folderOf(state)
+}
+
+// canRunInPlace reports whether the disk has all files of the exercise under their own names.
+func (p *piece) canRunInPlace() bool {
+	for name := range p.folder.Lesson.Files {
+		if e, _ := fileNamed(p.beside, name); p.beside != nil && e.path != name {
+			return false
+		}
+	}
+	return p.isOnDisk
 }
 
 // folderOf returns the work whose StateFile has this content, still without its files.
@@ -82,23 +169,28 @@ func folderOf(state []byte) (*Folder, error) {
 	return f, nil
 }
 
-// savedIn returns the exercises in a file of the workbench.
-func (b *budget) savedIn(e entry) (all []piece) {
-	content, err := b.read(e, maxWork)
+// savedIn returns the exercises in a file of the workbench. For a JSON file of another kind, it returns an error.
+func (b *budget) savedIn(e entry) (all []piece, err error) {
+	raw, err := b.read(e, maxWork)
 	if err != nil {
-		return []piece{{path: e.path, err: err}}
+		return []piece{{path: e.path, err: err}}, nil
 	}
 	var folders []*Folder
-	if content, err = textfile.JSON(content); err == nil {
+	content, err := textfile.JSON(raw)
+	if err == nil {
 		folders, err = openSaved(content, e.path)
 	}
 	if err != nil {
-		return []piece{{path: e.path, err: fmt.Errorf("%s: %w", path.Base(e.path), err)}}
+		isSaved := likeSaved.Match(raw) || likeSaved.Match(content)
+		if !isSaved && !strings.HasSuffix(originalName(e.path), "puzzles.json") {
+			return nil, err
+		}
+		return []piece{{path: e.path, err: fmt.Errorf("%s: %w", path.Base(e.path), err)}}, nil
 	}
 	for _, f := range folders {
 		all = append(all, piece{path: e.path, folder: f})
 	}
-	return all
+	return all, nil
 }
 
 // fileNamed returns the file with a name or, if there is none, the copy of it with the highest number or a UUID.
@@ -117,15 +209,13 @@ func fileNamed(files []entry, name string) (found entry, ok bool) {
 // ungradedCopies returns a remark if a folder has further copies of its scenario or its answers, in which the student
 // may have done the work. Those in the folder of another exercise are graded there.
 func (p *piece) ungradedCopies() []string {
-	if p.folder == nil {
-		return nil
-	}
 	var others []string
 	for _, name := range []string{p.folder.Lesson.Edit, lessons.AnswersFile} {
 		graded, _ := fileNamed(p.beside, name)
 		for _, e := range p.beside {
 			isCopy := e.path != graded.path && originalName(path.Base(e.path)) == originalName(name)
-			if isCopy && !p.isInOtherExercise(e) {
+			isSolution := p.folder.State.SolutionUsed && path.Dir(e.path) == "solution"
+			if isCopy && !isSolution && !p.isInOtherExercise(e) {
 				others = append(others, text.OneLine(e.path))
 			}
 		}
@@ -136,19 +226,10 @@ func (p *piece) ungradedCopies() []string {
 	return []string{fmt.Sprintf("other copies were not graded: %.200s", strings.Join(others, ", "))}
 }
 
-// listing lists a folder on the disk, for ungradedCopies. The entries cannot be opened.
-func listing(dir string) (all []entry) {
-	list, _ := os.ReadDir(dir) // a file has none
-	for _, e := range list {
-		all = append(all, entry{path: e.Name()})
-	}
-	return all
-}
-
 func (p *piece) isInOtherExercise(e entry) bool {
-	dir := path.Dir(e.path)
-	isItsState := func(x entry) bool { return path.Dir(x.path) == dir && originalName(path.Base(x.path)) == StateFile }
-	return dir != "." && slices.ContainsFunc(p.beside, isItsState)
+	return slices.ContainsFunc(p.beside, func(x entry) bool {
+		return strings.HasPrefix(e.path, path.Dir(x.path)+"/") && originalName(path.Base(x.path)) == StateFile
+	})
 }
 
 // readFiles reads the files of a folder that an exercise needs. Students often leave out those that
@@ -176,12 +257,14 @@ func (b *budget) readFiles(p *piece, l *lessons.Lesson) (map[string][]byte, erro
 }
 
 // noWorkIn returns the reason why some files cannot be graded.
-func noWorkIn(files []entry) error {
-	if len(files) == 0 {
+func noWorkIn(files []entry) error { return noExerciseIn(namesOf(files)) }
+
+func noExerciseIn(names string) error {
+	if names == "" {
 		return errors.New("no file was handed in")
 	}
 	return fmt.Errorf("no exercise found in %s. Ask the student for the whole directory, including %s, "+
-		"or for the file from “Save for your teacher”", namesOf(files), StateFile)
+		"or for the file from “Save for your teacher”", names, StateFile)
 }
 
 // namesOf lists the names of some files, or the first of them.
@@ -190,8 +273,14 @@ func namesOf(files []entry) string {
 	for _, e := range files {
 		names = append(names, path.Base(e.path))
 	}
-	if len(names) > 6 {
-		names = append(names[:5], fmt.Sprintf("%d more", len(names)-5))
+	return shortList(names, 6)
+}
+
+// shortList lists some names, and counts the last of them if there are too many.
+func shortList(names []string, most int) string {
+	if len(names) > most {
+		more := fmt.Sprintf("%d more", len(names)-most+1)
+		names = append(slices.Clone(names[:most-1]), more)
 	}
 	return text.Join(names, "and")
 }

@@ -6,8 +6,6 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"io"
-	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
@@ -33,6 +31,10 @@ type Marking struct {
 	// Programs says that the players run programs. Work from a zip or a download is then written to a
 	// temporary folder.
 	Programs bool
+
+	// StudentsAt is the level of the students' directories below each path: 1 for class/ana, and 2 for
+	// class/section/ana. A zip counts as a directory. With 0, the level is inferred from the layout.
+	StudentsAt int
 }
 
 // marker is one call of [Marking.GradeAll].
@@ -44,40 +46,27 @@ type marker struct {
 	sent    map[sender][]entry // their files, with the paths that they gave them
 	where   map[sender]string  // the folder or first file of each
 	zips    []*os.File         // open until all is graded
+	strays  []stray
 }
 
-// GradeAll grades all that a class has handed in below some paths: what [FindWork] finds, the same in
-// zips, and downloads of Moodle and Canvas, zipped or not. A student in a download has one summary for
-// each exercise, or else one with the reason why there is none. The error is that of the context.
+// GradeAll grades all that a class has handed in below some paths: directories of exercises, saved files, the same
+// in zips, and downloads of Moodle and Canvas, zipped or not. A student in a download has one summary for
+// each exercise, or else one with the reason why there is none. Elsewhere, each copy of an exercise has a summary,
+// and so has each hand-in that cannot be read. The error is that of the context, or says that StudentsAt is negative.
 func (m Marking) GradeAll(ctx context.Context, paths []string) ([]Summary, error) {
+	if m.StudentsAt < 0 {
+		return nil, inputf("the students' level must not be negative (got %d)", m.StudentsAt)
+	}
 	k := &marker{Marking: m, ctx: ctx, sent: map[sender][]entry{}, where: map[sender]string{}}
 	defer func() {
 		for _, f := range k.zips {
 			_ = f.Close() // it was only read
 		}
 	}()
-	tops := slices.Clone(paths)
 	for _, top := range paths {
-		found := workBelow(top, 2, isFromPlatform)
-		if len(found) == 0 {
-			found = []string{top} // OpenAll says what is wrong with it
-		}
-		for _, file := range found {
-			switch info, err := os.Stat(file); {
-			case err == nil && isFromPlatform(file):
-				k.addFromDisk(file)
-			case err == nil && !info.IsDir() && strings.EqualFold(filepath.Ext(file), ".zip"):
-				k.gradeZip(file, file == top)
-			default:
-				k.gradeOnDisk(file)
-			}
-		}
-		if strings.EqualFold(filepath.Ext(top), ".zip") {
-			tops = append(tops, withoutZips(top))
-		}
+		k.gradePath(top)
 	}
-	NameStudents(k.all, tops)
-	joinPuzzles(k.all)
+	k.nameOwners(paths)
 	k.gradeSenders()
 	return k.all, ctx.Err()
 }
@@ -101,82 +90,9 @@ func (k *marker) add(folder string, e entry) bool {
 // addFromDisk notes a file or folder of a download that was unpacked.
 func (k *marker) addFromDisk(top string) {
 	top = filepath.Clean(top)
-	_ = filepath.WalkDir(top, func(file string, d fs.DirEntry, err error) error { // errors become entries
-		e := entry{path: filepath.ToSlash(file), err: err}
-		switch {
-		case err != nil:
-		case isLitter(d.Name()) && d.IsDir():
-			return fs.SkipDir
-		case !isLitter(d.Name()) && d.Type().IsRegular():
-			e.open = func() (io.ReadCloser, error) { return os.Open(file) }
-		}
+	for _, e := range (walk{}).list(top, 0, false) {
 		k.add(filepath.ToSlash(filepath.Dir(top)), e)
-		return nil
-	})
-}
-
-// gradeOnDisk grades a folder, or a file of the workbench.
-func (k *marker) gradeOnDisk(file string) {
-	folders, err := OpenAll(file)
-	if err != nil {
-		k.all = append(k.all, k.grade(&piece{path: file, err: err}, nil))
 	}
-	for _, f := range folders {
-		g := k.grade(&piece{path: file, folder: f}, nil)
-		listed := piece{folder: f, beside: listing(file)}
-		g.Notes = append(g.Notes, listed.ungradedCopies()...)
-		k.all = append(k.all, g)
-	}
-}
-
-// gradeZip grades the work in a zip. What a platform has named is only noted, for gradeSenders. isTop
-// says that the teacher has named this zip, and not a folder above it.
-func (k *marker) gradeZip(file string, isTop bool) {
-	b, name := newBudget(mostClassBytes, mostClassFiles), filepath.ToSlash(filepath.Clean(file))
-	entries, err := k.openZip(file, name, b)
-	if err != nil {
-		entries = []entry{{path: name, err: err}}
-	} else {
-		entries = entries[1:] // the first is the zip itself, whose name is no student's
-	}
-	isSent := func(e entry) bool { _, _, ok := senderOf(strings.TrimPrefix(e.path, name+"/")); return ok }
-	entries = b.expand(entries, isSent)
-	isDownload := slices.ContainsFunc(entries, isSent)
-	pieces, rest := b.piecesIn(slices.DeleteFunc(entries, func(e entry) bool { return k.add(name, e) }))
-	for _, e := range rest {
-		pieces = append(pieces, piece{path: e.path, err: noWorkIn([]entry{e})})
-	}
-	if len(pieces) == 0 && !isDownload {
-		pieces = []piece{{path: name, err: noWorkIn(nil)}}
-	}
-	for i := range pieces {
-		p := &pieces[i]
-		g := k.grade(p, b)
-		g.Notes = append(g.Notes, p.ungradedCopies()...)
-		if g.Folder = filepath.FromSlash(p.path); p.beside != nil && p.folder != nil {
-			from := 0
-			if isTop {
-				from = len(name) + 1
-			}
-			g.place = withoutZips(ownersZip(p, pieces, from))
-			abs, _ := filepath.Abs(g.place) // fails only if the present folder was deleted
-			g.Student = filepath.Base(filepath.Dir(abs))
-		}
-		k.all = append(k.all, g)
-	}
-}
-
-func (k *marker) openZip(file, name string, b *budget) ([]entry, error) {
-	f, err := os.Open(file)
-	if err != nil {
-		return nil, err
-	}
-	k.zips = append(k.zips, f)
-	info, err := f.Stat()
-	if err != nil {
-		return nil, err
-	}
-	return b.list(entry{path: name}, f, info.Size())
 }
 
 // gradeSenders grades what the students in downloads have sent.
@@ -205,9 +121,17 @@ func (k *marker) gradeSenders() {
 			rows = append(rows, g)
 		}
 	}
+	noteSameWork(rows)
+	k.all = append(k.all, rows...)
+}
+
+// noteSameWork adds a remark to checked work of which a classmate has an exact copy.
+func noteSameWork(rows []Summary) {
 	authors := map[[sha256.Size]byte][]string{}
 	for _, g := range rows {
-		authors[g.content] = append(authors[g.content], g.Student)
+		if !slices.Contains(authors[g.content], g.Student) {
+			authors[g.content] = append(authors[g.content], g.Student)
+		}
 	}
 	for i := range rows {
 		g := &rows[i]
@@ -224,13 +148,12 @@ func (k *marker) gradeSenders() {
 			g.Notes = append(g.Notes, "same submission as "+text.Join(others, "and"))
 		}
 	}
-	k.all = append(k.all, rows...)
 }
 
 // gradeSender returns the best work of a student in each exercise, or one summary with the reason why
 // she has none.
 func (k *marker) gradeSender(who sender) (rows []Summary) {
-	b := newBudget(mostStudentBytes, mostStudentFiles)
+	b := studentBudget()
 	pieces, rest := b.piecesIn(b.expand(k.sent[who], func(entry) bool { return false }))
 	var unread []string
 	for i := range pieces {
@@ -240,10 +163,7 @@ func (k *marker) gradeSender(who sender) (rows []Summary) {
 			unread = append(unread, g.Error)
 			continue
 		}
-		if typed := p.folder.typedName; !couldBe(typed, who.name) {
-			g.Notes = append(g.Notes, fmt.Sprintf("the name in the file is “%.60s”", text.OneLine(typed)))
-		}
-		g.Notes = append(g.Notes, p.ungradedCopies()...)
+		g.noteOtherName(who.name)
 		at := slices.IndexFunc(rows, func(x Summary) bool { return x.ID == g.ID })
 		if at < 0 {
 			rows = append(rows, g)
@@ -251,10 +171,20 @@ func (k *marker) gradeSender(who sender) (rows []Summary) {
 		}
 		rows[at] = bestCopy(rows[at], g)
 	}
-	unread = unread[:min(len(unread), 3)]
+	var others []entry
+	for _, e := range rest {
+		if e.err != nil && !e.isHidden {
+			unread = append(unread, fmt.Sprintf("%s: %v", path.Base(e.path), e.err))
+		} else if e.isFile() && !e.isHidden {
+			others = append(others, e)
+		}
+	}
+	if n := len(unread); n > 4 {
+		unread = append(unread[:3], fmt.Sprintf("%d more files cannot be read", n-3))
+	}
 	if rows == nil {
-		if len(rest) > 0 || unread == nil {
-			unread = append(unread, noWorkIn(rest).Error())
+		if others != nil || unread == nil {
+			unread = append(unread, noWorkIn(others).Error())
 		}
 		return []Summary{Summarize(nil, nil, inputf("%s", strings.Join(unread, "; ")))}
 	}
@@ -265,10 +195,17 @@ func (k *marker) gradeSender(who sender) (rows []Summary) {
 	return rows
 }
 
-// grade grades a piece of work. b is nil if Parley reads it from the disk as it is.
+// noteOtherName adds a remark if the name in a saved file cannot be that of the student who has handed it in.
+func (g *Summary) noteOtherName(student string) {
+	if !couldBe(g.typedName, student) {
+		g.note(fmt.Sprintf("the name in the file is “%.60s”", text.OneLine(g.typedName)))
+	}
+}
+
+// grade grades a piece of work. b can be nil for a piece with an error.
 func (k *marker) grade(p *piece, b *budget) Summary {
 	f, err, version := p.folder, p.err, ""
-	if err != nil && b != nil {
+	if err != nil {
 		err = &InputError{err}
 	}
 	var g *Grade
@@ -283,7 +220,7 @@ func (k *marker) grade(p *piece, b *budget) Summary {
 		}
 	}
 	if err = cmp.Or(err, k.ctx.Err()); err == nil {
-		g, err = k.play(p, files, b)
+		g, err = k.play(p, files, b, p.canRunInPlace())
 	}
 	out := Summarize(f, g, err)
 	out.Version = version
@@ -291,6 +228,8 @@ func (k *marker) grade(p *piece, b *budget) Summary {
 	out.Folder, out.Version, out.byCopy = p.path, version, byCopy
 	if f != nil {
 		out.content = sha256.Sum256(fmt.Append(f.State.encode(), files))
+		out.isSaved, out.typedName = p.beside == nil, f.typedName
+		out.note(p.ungradedCopies()...)
 	}
 	return out
 }
@@ -305,11 +244,11 @@ func (k *marker) originalOf(copied *lessons.Lesson) (l *lessons.Lesson, version 
 	return versions[max(0, at)], versionOf(copied, versions[0]), false
 }
 
-// play grades the files of a piece of work.
-func (k *marker) play(p *piece, files map[string][]byte, b *budget) (g *Grade, err error) {
+// play grades the files of a piece of work. Programs run in a temporary copy, unless inPlace is set.
+func (k *marker) play(p *piece, files map[string][]byte, b *budget, inPlace bool) (g *Grade, err error) {
 	l, o := p.folder.Lesson, Options{First: p.folder.State.Predictions()}
-	if b == nil {
-		o.Folder = p.folder.Dir
+	if inPlace {
+		o.Folder = filepath.FromSlash(p.path)
 	} else if s, mistake := scenarios.Parse(l.Edit, files[l.Edit]); k.Programs && (len(files) > 2 || mistake == nil && len(sim.Programs(s)) > 0) {
 		if o.Folder, err = os.MkdirTemp("", "parley-lesson"); err != nil {
 			return nil, err

@@ -115,7 +115,13 @@ func (quickPlayer) Play(_ context.Context, games []lesson.Game) (all []lesson.Pl
 }
 
 func mark(t testing.TB, path string, originals ...*lessons.Lesson) []lesson.Summary {
-	return must(lesson.Marking{Originals: originals, Player: func(*lessons.Lesson) lesson.Player { return quickPlayer{} }}.GradeAll(t.Context(), []string{path}))
+	return markAt(t, path, 0, originals...)
+}
+
+func markAt(t testing.TB, path string, level int, originals ...*lessons.Lesson) []lesson.Summary {
+	player := func(*lessons.Lesson) lesson.Player { return quickPlayer{} }
+	marking := lesson.Marking{Originals: originals, Player: player, StudentsAt: level}
+	return must(marking.GradeAll(t.Context(), []string{path}))
 }
 
 // table returns the rows of the table of points, each as one text with the remarks on its student.
@@ -358,7 +364,7 @@ func TestARemarkNamesCopiesThatAreNotGraded(t *testing.T) {
 		t.Errorf("got %+v, want the remark %q", all, want)
 	}
 	all = mark(t, sent.named("ana/").write(t), l)
-	if len(all) != 1 || !slices.Contains(all[0].Notes, "other copies were not graded: answers (2).yaml") {
+	if len(all) != 1 || !slices.Contains(all[0].Notes, want) {
 		t.Errorf("got %+v, want the remark for a directory too", all)
 	}
 }

@@ -20,6 +20,12 @@ var (
 	namedForWork = regexp.MustCompile(
 		`(?i)^(lesson|exercise)([^\pL]|$)|^(hw|homework|week|assignment)[ _-]?\d{0,2}([ ._-]|$)`)
 
+	// likeLogin matches those of these names that can also be initials with a number.
+	likeLogin = regexp.MustCompile(`(?i)^hw[_-]?\d*$`)
+
+	// likelyLogin matches those whose number is high for a homework.
+	likelyLogin = regexp.MustCompile(`(?i)^hw[1-9]\d$`)
+
 	// shortNumber matches a name such as 07. It is an exercise's number, unless the exercise is further down.
 	shortNumber = regexp.MustCompile(`^\d\d?$`)
 )
@@ -119,9 +125,10 @@ func NameStudents(all []Summary, paths []string) {
 	l := layoutOf(all, paths)
 	for _, w := range l {
 		dir := l.studentsDir(w)
-		w.Student = filepath.Base(dir)
+		w.Student, w.owner = filepath.Base(dir), unpacked(dir)
 		if l.isGuess(w, dir) {
-			w.note(fmt.Sprintf("check whose work %s is: the student's name was taken from its path", w.Folder))
+			const remark = "check whose work %s is: the student's name was taken from its path. If it is wrong, %s"
+			w.note(fmt.Sprintf(remark, w.Folder, askForLevel))
 		}
 	}
 }
@@ -131,13 +138,17 @@ func (l layout) studentsDir(w placed) string {
 	parent, dir := filepath.Dir(w.home), childTowards(w.top, w.home)
 	canBeHome := canNameStudent(w.home, w.homeID)
 	if dir == "" || dir == w.home {
-		if canBeHome && (l.hasSibling(w) || !l.hasNamesake(w)) {
+		isLoginsZip := dir != "" && likeLogin.MatchString(filepath.Base(dir)) && isUnpackedZip(w, dir)
+		if isLoginsZip || canBeHome && (l.hasSibling(w) || !l.hasNamesake(w)) {
 			return w.home
 		}
 		return parent
 	}
-	for dir != parent && (l.holdsStudents(w, dir) || l.wrapsZip(w, dir)) {
+	for dir != parent && !l.isLogin(w, dir) && (l.holdsStudents(w, dir) || l.wrapsZip(w, dir)) {
 		dir = childTowards(dir, w.home)
+	}
+	if l.isLogin(w, dir) {
+		return dir
 	}
 	if dir == parent && canBeHome && (l.hasSibling(w) || l.holdsStudents(w, dir)) {
 		return w.home
@@ -146,6 +157,27 @@ func (l layout) studentsDir(w placed) string {
 		dir = filepath.Dir(dir)
 	}
 	return dir
+}
+
+// isLogin reports whether a folder with a name such as hw12 is a student's. It is if it directly holds exercises,
+// unless these are named after classmates, as in hw1/ana and hw1/ben.
+func (l layout) isLogin(w placed, dir string) bool {
+	isForWork := func(dir string) bool { return namedForWork.MatchString(filepath.Base(dir)) }
+	isInside := func(x placed) bool { return filepath.Dir(x.home) == dir }
+	if !isForWork(dir) || !slices.ContainsFunc(l, isInside) || l.hasClassmates(dir) {
+		return false
+	}
+	class := filepath.Dir(dir)
+	if class != w.top && (isForWork(class) || !likeLogin.MatchString(filepath.Base(dir))) {
+		return false
+	}
+	beside := l.entriesOf(class)
+	hasOwnWork := slices.ContainsFunc(l, func(x placed) bool { return isInside(x) && !canNameStudent(x.home, x.homeID) })
+	if !likeLogin.MatchString(filepath.Base(dir)) { // week1/lesson-1 is usually in one student's folder
+		return hasOwnWork && slices.ContainsFunc(beside, func(entry string) bool { return !isForWork(entry) })
+	}
+	isAssignment := func(entry string) bool { return isForWork(entry) && l.hasClassmates(entry) }
+	return hasOwnWork || !slices.ContainsFunc(beside, isAssignment)
 }
 
 // hasSibling reports whether a folder beside the work has the same exercise, and can be another student's.
@@ -218,6 +250,9 @@ func (l layout) isGuess(w placed, dir string) bool {
 	if dir == w.top { // right if the teacher has named one student's folder
 		isOtherStudent := func(entry string) bool { return canNameStudent(entry, w.homeID) }
 		return dir != w.home && slices.ContainsFunc(l.entriesOf(dir), isOtherStudent)
+	}
+	if l.isLogin(w, dir) && canNameStudent(w.home, w.homeID) { // hw12/raft has the shape of hw1/ana
+		return true
 	}
 	class := filepath.Dir(dir)
 	isZippedClass := isUnpackedZip(w, class) && len(l.entriesOf(w.top)) == 1

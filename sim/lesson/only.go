@@ -10,14 +10,15 @@ import (
 
 // OnlyExercise returns one summary for each student: her best work in one exercise. A student without
 // such work gets no points, and the reason. Work whose student is not known stays, unless it is in
-// another exercise.
+// another exercise, and so does a hand-in outside of downloads that cannot be read.
 func OnlyExercise(all []Summary, l *lessons.Lesson) []Summary {
 	type student struct{ name, id string }
 	var rows []Summary
 	places := map[student]int{}
 	for _, g := range all {
 		isOther := g.ID != "" && g.ID != l.ID
-		if g.Student == "" {
+		isUnreadable := g.ID == "" && !g.inDownload && g.StudentID == ""
+		if g.Student == "" || isUnreadable {
 			if !isOther {
 				rows = append(rows, g)
 			}

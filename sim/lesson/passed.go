@@ -40,10 +40,7 @@ func (k *marker) orPassed(present Summary, p *piece, b *budget) Summary {
 				files[name] = content
 			}
 		}
-		if b == nil { // a program must run from a copy: the student's folder has the later files
-			b = newBudget(mostStudentBytes, mostStudentFiles)
-		}
-		g, err := k.play(p, files, b)
+		g, err := k.play(p, files, b, false) // the student's folder has the later files
 		if passed := Summarize(f, g, err); passed.beats(&present) {
 			if present.Texts != nil && present.Error == "" { // she may have written these after the pass
 				passed.Texts = present.Texts

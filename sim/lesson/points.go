@@ -135,6 +135,8 @@ type remark struct{ words, address string }
 func (g *Summary) remark(isOneOfSeveral bool) (r remark) {
 	reason := g.whyNot(false)
 	switch {
+	case g.Error != "" && !g.inDownload && g.ID == "":
+		reason = "a submission cannot be read: see below"
 	case g.Error != "" && !g.inDownload:
 		reason = "not graded: see below"
 	case g.absent && isOneOfSeveral: // the table says so, and more briefly

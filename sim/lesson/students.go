@@ -21,7 +21,7 @@ var handedIn = []string{".json", ".yaml", ".yml", ".html", ".zip"}
 // Deprecated: Use [Marking.GradeAll], which also finds the work in zips and downloads.
 func FindWork(paths []string) (all []string) {
 	for _, path := range paths {
-		found := workBelow(path, 2, func(string) bool { return false })
+		found := workBelow(path, 2)
 		if len(found) == 0 {
 			found = []string{path} // OpenAll says what is wrong with it
 		}
@@ -31,12 +31,8 @@ func FindWork(paths []string) (all []string) {
 }
 
 // workBelow returns the paths of exercises' folders at any depth, and of files that students hand in,
-// down to the given number of levels. It also returns the paths for which "whole" is true, and does not
-// look into them.
-func workBelow(path string, levels int, whole func(string) bool) (found []string) {
-	if whole(path) {
-		return []string{path}
-	}
+// down to the given number of levels.
+func workBelow(path string, levels int) (found []string) {
 	list, err := os.ReadDir(path)
 	if hasProgress(path) {
 		return slices.Concat([]string{path}, puzzleFilesIn(path, list), exercisesIn(path))
@@ -57,7 +53,7 @@ func workBelow(path string, levels int, whole func(string) bool) (found []string
 	for _, e := range list {
 		switch below := filepath.Join(path, e.Name()); {
 		case !isLitter(e.Name()):
-			found = append(found, workBelow(below, levels-1, whole)...)
+			found = append(found, workBelow(below, levels-1)...)
 		case levels == 1 && e.IsDir(): // a hidden folder is no student's, but a student can work in one
 			found = append(found, exercisesAt(below, e)...)
 		}

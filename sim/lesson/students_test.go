@@ -4,12 +4,15 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"os"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/depth"
 	"github.com/parley-sim/parley/sim/lesson"
 )
 
@@ -33,41 +36,99 @@ func randomPlaces(random *rand.Rand, student string, names []string) []string {
 	return slices.Compact(slices.Sorted(slices.Values(places)))
 }
 
-// TestNoPassedWorkIsLost checks that work anywhere below a student's directory is reported under that student,
-// or that a remark names it. A remark is not enough if no directory's name could be a student's.
-func TestNoPassedWorkIsLost(t *testing.T) {
-	l, passes, _ := quickExercise()
+// handIn is something that a student has put into the directory of a class.
+type handIn struct {
+	student, path      string
+	isReadable, passes bool
+}
+
+// randomClass returns a class with directories, copies of them, archives and files that cannot be read.
+func randomClass(random *rand.Rand, names []string, passes files) (class files, handIns []handIn) {
 	unanswered := passes.and(files{"answers.yaml": "outcome:"}) // graded without a run
-	for seed := range uint64(40) {
-		random := rand.New(rand.NewPCG(seed, 1))
+	another := solved(must(lesson.Find("1"))).and(files{"answers.yaml": "stored:\nconsents:\noutcome:"})
+	pick := func(from ...string) string { return from[random.IntN(len(from))] }
+	class = files{}
+	for _, student := range []string{"ana", "ben", "cy"}[:1+random.IntN(3)] {
+		if random.IntN(4) == 0 {
+			name := pick("work.tar.gz", "essay.pdf", "cut.zip", "cut.json", "talks.yaml")
+			file := path.Join(student, pick("", "sent", "a/b"), name)
+			class[file] = "?"
+			handIns = append(handIns, handIn{student: student, path: file})
+			continue
+		}
+		places := randomPlaces(random, student, names)
+		passed := pick(places...)
+		for _, dir := range places {
+			work := []files{unanswered, another}[random.IntN(2)]
+			if dir == passed {
+				work = passes
+			}
+			class = class.and(work.named(dir + "/"))
+			handIns = append(handIns, handIn{student, dir, true, dir == passed})
+		}
+		extra := handIn{student: student, path: path.Join(pick(student, passed), pick(names...), "hw9")}
+		if extra.isReadable = random.IntN(2) == 0; extra.isReadable {
+			inside := pick("lesson-1", ".stash/lesson-1")
+			class[extra.path+".zip"] = unanswered.named(inside + "/").zipped()
+			extra.path += ".zip/" + inside
+		} else {
+			extra.path += pick(".7z", ".tgz", ".zip")
+			class[extra.path] = "?"
+		}
+		handIns = append(handIns, extra)
+	}
+	return class, handIns
+}
+
+// isReportedIn reports whether a summary grades the hand-in, or names it as not graded.
+func (h handIn) isReportedIn(g lesson.Summary, top string) bool {
+	file := filepath.Join(top, h.path)
+	if h.isReadable {
+		return g.Folder == file && g.Error == "" && g.Passed == h.passes
+	}
+	isInFolder := strings.HasPrefix(file, g.Folder) && strings.Contains(g.Error, path.Base(h.path))
+	return g.Error != "" && (g.Folder == file || isInFolder)
+}
+
+// TestNoHandInIsLost checks that every hand-in is graded or named as not graded, and that work is reported under
+// another name than its student's only with a remark. A remark is not enough if the layout is clear.
+func TestNoHandInIsLost(t *testing.T) {
+	l, passes, _ := quickExercise()
+	for _, seed := range depth.Seeds[uint64](40) {
 		names, isAmbiguous := []string{"hw1", "lesson-2", "week 3", "Exercise 4"}, seed%2 == 1
 		if isAmbiguous {
 			names = append(names, "mine", "final", "raft")
 		}
-		students := []string{"ana", "ben", "cy"}[:1+random.IntN(3)]
-		class, passed := files{}, map[string]string{}
-		for _, student := range students {
-			places := randomPlaces(random, student, names)
-			for _, dir := range places {
-				class = class.and(unanswered.named(dir + "/"))
-			}
-			passed[student] = places[random.IntN(len(places))]
-			class = class.and(passes.named(passed[student] + "/"))
+		class, handIns := randomClass(rand.New(rand.NewPCG(seed, 1)), names, passes)
+		level, section := 0, ""
+		if seed%3 == 0 {
+			level, section, isAmbiguous = 2, "section/", false
 		}
+		class = class.named(section)
 		top := class.write(t)
 		if seed%5 == 0 {
 			top = filepath.Join(files{"class.zip": class.zipped()}.write(t), "class.zip")
 		}
-		all := mark(t, top, l)
-		for student, dir := range passed {
-			i := slices.IndexFunc(all, func(g lesson.Summary) bool { return g.Folder == filepath.Join(top, dir) })
-			if i < 0 || !all[i].Passed {
-				t.Errorf("seed %d: the pass in %s is not reported", seed, dir)
+		all := markAt(t, top, level, l)
+		for _, h := range handIns {
+			i := slices.IndexFunc(all, func(g lesson.Summary) bool { return h.isReportedIn(g, filepath.Join(top, section)) })
+			if i < 0 {
+				t.Errorf("seed %d: %s is not reported", seed, h.path)
 				continue
 			}
-			isNamed := strings.Contains(strings.Join(all[i].Notes, "\n"), filepath.FromSlash(dir))
-			if all[i].Student != student && !(isAmbiguous && isNamed) {
-				t.Errorf("seed %d: %s is reported under %q, with the remarks %q", seed, dir, all[i].Student, all[i].Notes)
+			g, want := all[i], h.student
+			if level > 0 {
+				want, _, _ = strings.Cut(h.path, "/")
+			}
+			isNamed := g.Error != "" || strings.Contains(strings.Join(g.Notes, "\n"), "--students-at")
+			if g.Student != want && !(isAmbiguous && isNamed) {
+				t.Errorf("seed %d: %s is reported under %q, with the remarks %q", seed, h.path, g.Student, g.Notes)
+			}
+		}
+		hasUnreadable := slices.ContainsFunc(handIns, func(h handIn) bool { return !h.isReadable })
+		for _, rows := range [][]lesson.Summary{all, lesson.OnlyExercise(all, l)} {
+			if status := lesson.Status(rows); (status == sim.StatusInvalid) != hasUnreadable {
+				t.Errorf("seed %d: got the status %d for %v", seed, status, handIns)
 			}
 		}
 	}
@@ -87,6 +148,13 @@ func TestStudentsOfLayouts(t *testing.T) {
 		{"a/ana": "ana", "a/ben": "ben", "b/cy": "cy", "b/di": "di"},
 		{"class/ana/lesson-1": "ana", "class/ben/lesson-1": "ben"},
 		{"week1/ana/mine": "ana", "week2/ana/mine": "ana"},
+		{"ab12/lesson-1": "ab12", "hw12/lesson-1": "hw12", "hw34/lesson-1": "hw34", "hw34/old/lesson-1": "hw34"},
+		{"hw12/raft": "hw12", "HW3/raft": "HW3"},
+		{"ab12/lesson-1": "ab12", "week7/lesson-1": "week7"},
+		{"week1/hw1/ana": "ana", "ben": "ben"},
+		{"hw1/ana": "ana", "hw1/ben": "ben", "hw2/ana": "ana"},
+		{"hw1/ana/lesson-1": "ana", "hw2/ben/lesson-1": "ben"},
+		{"ana/hw1/lesson-1": "ana", "ana/hw2/lesson-1": "ana"},
 	} {
 		class, got := files{}, map[string]string{}
 		for dir := range want {
@@ -111,5 +179,99 @@ func TestWorkWithoutItsProgressFileIsNamed(t *testing.T) {
 	}
 	if all := mark(t, top, l); !slices.ContainsFunc(all, isNamed) {
 		t.Errorf("the report does not say what Ben's directory lacks: %+v", all)
+	}
+}
+
+func studentsOf(all []lesson.Summary) string {
+	var names []string
+	for _, g := range all {
+		names = append(names, g.Student)
+	}
+	slices.Sort(names)
+	return strings.TrimSpace(strings.Join(slices.Compact(names), " "))
+}
+
+func TestUnusualHandIns(t *testing.T) {
+	l, work, _ := quickExercise()
+	other := solved(must(lesson.Find("1"))).and(files{"answers.yaml": "stored:\nconsents:\noutcome:"})
+	in := func(dirs ...string) files {
+		class := files{}
+		for _, dir := range dirs {
+			class = class.and(work.named(dir + "/"))
+		}
+		return class
+	}
+	by := func(student string) string { return saved(l, student, rightAnswer) }
+	ana, copies := in("ana/lesson-1"), in("ana/draft", "ana/final", "ben/draft", "ben/final")
+	renamed := files{"lesson-1.json": work["lesson.json"], "talks-2.yaml": work["talks.yaml"],
+		"answers (1).yaml": work["answers.yaml"]}
+	moodle := work.and(files{"more.rar": "?"}).named("ana_1_assignsubmission_file/")
+	for name, c := range map[string]struct {
+		class    files
+		level    int
+		students string
+		status   sim.Status
+		says     string // "" if the report must have no remark
+	}{
+		"copies":            {copies, 0, "draft final", 0, "--students-at"},
+		"copies at a level": {copies, 1, "ana ben", 0, "same submission as ben "},
+		"a section":         {in("a/ana").and(other.named("a/ben/")), 0, "a", 1, "--students-at"},
+		"namesakes":         {in("a/ana").and(other.named("b/ana/")), 2, "ana", 1, "combines"},
+		"above the level":   {in("a/ana", "ben"), 2, "ana ben", 0, "above the level"},
+		"a deep zip":        {files{"jon/sent/work.zip": in("lesson-1").zipped()}.and(ana), 0, "ana jon", 0, ""},
+		"a login's zip":     {files{"hw12.zip": in("lesson-1").zipped()}.and(ana), 0, "ana hw12", 0, ""},
+		"a hidden student":  {in("ana", ".ben"), 0, "ana", 2, "hidden"},
+		"a loose archive":   {ana.and(files{"kim.tar.gz": "?"}), 1, "ana kim", 2, "kim.tar.gz"},
+		"a loose essay":     {ana.and(files{"kim.pdf": "?"}), 0, "ana", 2, "kim.pdf"},
+		"an essay as well":  {ana.and(files{"ana/essay.pdf": "?"}), 0, "ana", 0, "essay.pdf"},
+		"nothing":           {ana.and(files{"kim/.DS_Store": ""}), 0, "ana kim", 2, "no file was handed in"},
+		"the teacher's":     {ana.and(files{"marks.csv": "", "README.md": "", ".idea/a.json": ""}), 0, "ana", 0, ""},
+		"a program's data":  {ana.and(files{"ana/lesson-1/data.json": "{}"}), 0, "ana", 0, ""},
+		"too deep":          {files{"ana.zip": in(strings.Repeat("a/", 200)).zipped()}, 0, "ana", 2, "at most 100"},
+		"no source":         {ana.and(files{"kim/lesson.yaml": "?"}), 0, "ana kim", 2, "lesson.yaml"},
+		"renamed files":     {renamed.named("ana/"), 0, "ana", 0, ""},
+		"saved files":       {files{"ana/lesson-1.json": by("Ana Li"), "ben/a/b.json": by("")}, 0, "ana ben", 0, ""},
+		"saved in sections": {files{"a/1.json": by("Ana"), "a/2.json": by("Ben")}, 0, "Ana Ben", 0, "--students-at"},
+		"another's name":    {files{"ana/1.json": by("Ben")}, 1, "ana", 0, "the name in the file is “Ben”"},
+		"in a download":     {moodle, 0, "ana", 0, "more.rar"},
+	} {
+		zip := filepath.Join(files{"class.zip": c.class.zipped()}.write(t), "class.zip")
+		for _, top := range []string{c.class.write(t), zip} {
+			all := markAt(t, top, c.level, l)
+			report := fmt.Sprint(lesson.Class(all))
+			saysIt := strings.Contains(report, c.says) && (c.says != "" || !strings.Contains(report, "Remarks"))
+			if studentsOf(all) != c.students || lesson.Status(all) != c.status || !saysIt {
+				t.Errorf("%s in %s: got %q and the status %d in %s", name, top, studentsOf(all), lesson.Status(all), report)
+			}
+		}
+	}
+}
+
+func TestLinksAndLockedDirectories(t *testing.T) {
+	l, work, _ := quickExercise()
+	elsewhere := work.named("lesson-1/").write(t)
+	top := work.named("ana/lesson-1/").and(work.named("locked/lesson-1/")).write(t)
+	for link, target := range map[string]string{
+		"ana/lesson-1/circle": "..", "ben": elsewhere, "cy/a/deep": elsewhere, "di/broken": "nowhere",
+	} {
+		must(0, os.MkdirAll(filepath.Join(top, path.Dir(link)), 0o700))
+		if err := os.Symlink(target, filepath.Join(top, link)); err != nil {
+			t.Skip(err)
+		}
+	}
+	locked := filepath.Join(top, "locked")
+	must(0, os.Chmod(locked, 0))
+	defer func() { must(0, os.Chmod(locked, 0o700)) }()
+	_, denied := os.ReadDir(locked) // root can still read it
+
+	all := mark(t, top, l)
+	if len(all) != 5 || studentsOf(all) != "ana ben cy di locked" {
+		t.Fatalf("want one summary for each student:\n%s", printed(all))
+	}
+	isReadable := map[string]bool{"ana": true, "ben": true, "locked": denied == nil}
+	for _, g := range all {
+		if g.Passed != isReadable[g.Student] || g.Passed != (g.Error == "") {
+			t.Errorf("%s: got passed = %v and the error %q", g.Student, g.Passed, g.Error)
+		}
 	}
 }

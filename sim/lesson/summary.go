@@ -55,6 +55,10 @@ type Summary struct {
 	unread     []string // why some of the files that the student has sent could not be read
 	place      string   // for a folder in a zip: the path by which its student is named
 	content    [32]byte // the hash of the progress and the files
+	top        string   // outside of downloads: the path that the teacher has named
+	owner      string   // outside of downloads: the student's directory, or the file if none is around it
+	isSaved    bool     // the work is in a file of the workbench
+	typedName  string   // the name in that file
 }
 
 // Summarize returns the summary of a student's folder and its grade. If err is not nil, the summary

@@ -20,7 +20,8 @@ import (
 // Zips are read in memory, and unpacked only for programs. Each student has limits of her own, so that what one
 // has sent cannot cost another her mark. docs/engineers/limits.md states them.
 const (
-	mostZipDepth = 4 // zips within each other
+	mostZipDepth = 4   // zips within each other
+	mostDirDepth = 100 // folders within each other, in a zip
 
 	mostStudentBytes = 64 << 20 // read from the files of one student
 	mostStudentFiles = 5000     // in her zips
@@ -33,17 +34,46 @@ type entry struct {
 	path  string // with slashes; a zip counts as a folder
 	depth int    // in how many zips it is
 	open  func() (io.ReadCloser, error)
-	err   error // why this zip cannot be read
+	err   error // why it cannot be read
+
+	isHidden  bool // its name, or that of a folder around it, begins with a dot
+	isSpecial bool // a link, pipe or device, which is not opened
 
 	sentAs string // in a download: the name that the platform gave to this file, or to the folder or zip around it
 }
 
 func (e *entry) isZip() bool { return e.open != nil && strings.EqualFold(path.Ext(e.path), ".zip") }
 
+func (e *entry) isFile() bool { return e.open != nil || e.isSpecial }
+
+// whyNoWork returns the reason why a file that is no piece of work cannot be graded.
+func (e *entry) whyNoWork() error { return cmp.Or(e.err, errNotSaved) }
+
+// foldersAround returns the folders that contain a path with slashes, from the inside out.
+func foldersAround(file string) (dirs []string) {
+	for dir := path.Dir(file); dir != file; file, dir = dir, path.Dir(dir) {
+		dirs = append(dirs, dir)
+	}
+	return dirs
+}
+
+// leavesOf removes the entries of folders that contain other entries.
+func leavesOf(entries []entry) []entry {
+	hasEntries := map[string]bool{}
+	for _, e := range entries {
+		for _, dir := range foldersAround(e.path) {
+			hasEntries[dir] = true
+		}
+	}
+	return slices.DeleteFunc(entries, func(e entry) bool { return hasEntries[e.path] && !e.isFile() && e.err == nil })
+}
+
 // budget is how much can still be read.
 type budget struct{ bytes, files, mostBytes, mostFiles int }
 
 func newBudget(bytes, files int) *budget { return &budget{bytes, files, bytes, files} }
+
+func studentBudget() *budget { return newBudget(mostStudentBytes, mostStudentFiles) }
 
 // read returns the content of a file. It does not trust the size that a zip claims.
 func (b *budget) read(e entry, limit int) ([]byte, error) {
@@ -128,7 +158,11 @@ func (b *budget) list(of entry, content io.ReaderAt, size int64) ([]entry, error
 		e := entry{path: of.path + path.Clean("/"+nameInZip(f.Name)), depth: of.depth + 1}
 		const encrypted = 1
 		parts := strings.Split(e.path[len(of.path):], "/") // the first is empty
-		switch litter := slices.IndexFunc(parts, isLitter); {
+		e.isHidden = of.isHidden || slices.ContainsFunc(parts, isHiddenName)
+		switch litter := slices.IndexFunc(parts, holdsNoWork); {
+		case len(parts)-2 > mostDirDepth:
+			e.path = of.path + strings.Join(parts[:mostDirDepth], "/")
+			e.err = fmt.Errorf("skipped a file in %s: directories can be nested at most %d deep", name, mostDirDepth)
 		case litter == 1:
 			continue
 		case litter > 1: // its folder can be all that there is of a student
@@ -137,6 +171,8 @@ func (b *budget) list(of entry, content io.ReaderAt, size int64) ([]entry, error
 			return nil, fmt.Errorf("%s is password-protected. Ask the student for a copy without a password", name)
 		case f.Mode().IsRegular() && !strings.HasSuffix(f.Name, `\`):
 			e.open = f.Open
+		case f.Mode()&os.ModeSymlink != 0:
+			e.isSpecial = true
 		}
 		all = append(all, e)
 	}
@@ -153,6 +189,12 @@ func nameInZip(name string) string {
 }
 
 // isLitter reports whether a file or folder is one that systems leave behind.
-func isLitter(name string) bool {
-	return strings.HasPrefix(name, ".") || slices.Contains([]string{"__MACOSX", "Thumbs.db", "desktop.ini"}, name)
+func isLitter(name string) bool { return isHiddenName(name) || holdsNoWork(name) }
+
+func isHiddenName(name string) bool { return strings.HasPrefix(name, ".") }
+
+// holdsNoWork reports whether a file or folder belongs to a system or a tool. A student can work in other hidden ones.
+func holdsNoWork(name string) bool {
+	ofTools := []string{"__MACOSX", "Thumbs.db", "desktop.ini", ".DS_Store", ".git", ".venv", ".ipynb_checkpoints"}
+	return strings.HasPrefix(name, "._") || slices.Contains(ofTools, name)
 }

@@ -135,6 +135,11 @@ func (l *lessonCall) reportClass(dirs []string) error {
 	if len(dirs) == 0 {
 		return console.Usagef("lesson report: missing directory or zip file of submissions")
 	}
+	level := l.c.Int("students-at")
+	if l.c.IsSet("students-at") && level < 1 {
+		return console.Usagef("lesson report: --students-at must be at least 1 (got %d); "+
+			"use 1 for class/ana, or 2 for class/section/ana", level)
+	}
 	junit, table := l.c.String("junit"), l.c.String("csv")
 	read := slices.Concat(dirs, l.c.StringSlice("exercise"))
 	if err := l.ReserveJUnit(junit, read...); err != nil {
@@ -148,7 +153,7 @@ func (l *lessonCall) reportClass(dirs []string) error {
 	if err := l.Reserve(table, console.Document, read...); err != nil {
 		return err
 	}
-	marking := lesson.Marking{Programs: programs, Originals: originals,
+	marking := lesson.Marking{Programs: programs, Originals: originals, StudentsAt: level,
 		Player: func(x *lessons.Lesson) lesson.Player { return &lessonPlayer{l.Pool, programs, x.Number == 0} }}
 	stop := l.CountSeconds("grading")
 	all, err := marking.GradeAll(l.c.Context, dirs)

@@ -38,8 +38,12 @@ How "report" handles unusual submissions:
   - If the submitted files fail but an earlier check passed, the files saved
     by that check are run too. The better result counts, with a remark.
   - A zip file counts as the directory inside it. Password-protected zip
-    files, RAR and 7z are not supported. Other files, such as a lone
-    scenario, are listed under "Not graded".
+    files, tar, RAR and 7z are not supported, and the report names them.
+  - A PDF, a text file, a damaged zip file or a directory without lesson.json
+    earns no points on its own, and the report gives the reason.
+  - Renamed files such as talks-1.yaml or "answers (2).yaml" still count. If
+    the original is there too, it counts, and a remark names the copies.
+  - With several copies of an exercise, the best counts, with a remark.
   - Saved files with the same student name share one row, with the best
     points and a note. To separate them, change "student" in one file.
   - Scenarios are graded in the exercise's "format". Students are told if
@@ -48,11 +52,8 @@ How "report" handles unusual submissions:
 In a Moodle or Canvas download:
   - Each student who submitted has one row. Students with the same name are
     told apart by their numbers.
-  - A PDF, a text file, a damaged zip file or a directory without lesson.json
-    earns no points on its own, and the report gives the reason.
-  - Renamed files such as talks-1.yaml or "answers (2).yaml" still count. If
-    the original is there too, it counts, and a remark names the copies.
-  - With several copies of an exercise, the best counts, with a remark.
+
+In a download, or with --students-at:
   - A file with another student's name in it counts, and that name is shown.
   - An exact copy of a classmate's checked work counts, with a remark for
     both students. A modified copy is not detected.

@@ -1,0 +1,88 @@
+package lesson
+
+import (
+	"maps"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// stray is a file or an empty directory that is outside of all exercises and downloads.
+type stray struct {
+	entry
+	top string // the path that the teacher has named
+}
+
+// teachersFile matches the files that a teacher keeps beside the students' work, such as an earlier report.
+var teachersFile = regexp.MustCompile(`(?i)\.(csv|tsv|xlsx?|ods|xml)$|^(readme|notes|report)(\.md|\.txt)?$`)
+
+// addStrays keeps the entries that can be a student's until the students are known, and reports whether there are any.
+func (k *marker) addStrays(top string, rest []entry) (found bool) {
+	for _, e := range rest {
+		level := len(levelsBelow(top, e.path))
+		isTeachers := level <= max(1, k.StudentsAt) && e.isFile() && teachersFile.MatchString(path.Base(e.path))
+		if level == 0 || isTeachers || isInHiddenEntry(top, e.path) {
+			continue
+		}
+		found = true
+		isMeantAsWork := e.isFile() && !e.isHidden && slices.Contains(handedIn, strings.ToLower(path.Ext(e.path)))
+		if isMeantAsWork && level <= classLevels {
+			k.report(top, &piece{path: e.path, err: e.whyNoWork()}, nil)
+		} else {
+			k.strays = append(k.strays, stray{e, top})
+		}
+	}
+	return found
+}
+
+// reportStrays names the strays in a remark on their student's work. If there is no such work, they get
+// a summary with an error.
+func (k *marker) reportStrays(r roster) {
+	byOwner := map[string][]stray{}
+	for _, s := range k.strays {
+		owner := r.ownerOf(s.top, s.path)
+		byOwner[owner] = append(byOwner[owner], s)
+	}
+	for _, owner := range slices.Sorted(maps.Keys(byOwner)) {
+		strays, rows := byOwner[owner], k.rowsOf(owner)
+		names := pathsBelow(owner, strays)
+		if rows == nil {
+			k.reportNoWork(owner, strays[0], names)
+		}
+		for _, g := range rows {
+			if names != nil {
+				remark := "other files were not graded: " + shortList(names, mostStraysNamed)
+				g.unread = append(g.unread, remark)
+				g.note(remark)
+			}
+		}
+	}
+}
+
+const mostStraysNamed = 20
+
+func (k *marker) reportNoWork(owner string, first stray, names []string) {
+	where := first.path
+	for range levelsBelow(owner, first.path) {
+		where = path.Dir(where)
+	}
+	g := k.report(first.top, &piece{path: where, err: noExerciseIn(shortList(names, mostStraysNamed))}, nil)
+	g.owner = owner
+	g.Student = k.nameOfUngraded(g, where == first.path && first.isFile())
+}
+
+// pathsBelow returns the paths of the visible files among some strays, as seen from their student's directory.
+func pathsBelow(owner string, strays []stray) (names []string) {
+	for _, s := range strays {
+		levels := levelsBelow(owner, s.path)
+		if levels == nil {
+			levels = []string{path.Base(s.path)}
+		}
+		if s.isFile() && !s.isHidden {
+			names = append(names, filepath.Join(levels...))
+		}
+	}
+	return names
+}
