@@ -50,7 +50,7 @@ func TestTasksDoNotStateTheirPredictions(t *testing.T) {
 		10: {"pledge still counts"},
 		12: {"speed does not matter", "the record that its node has"},
 		13: {"the same snapshot", "paris rejects", "repair paris's log"},
-		14: {"moscow leads on day 5"},
+		14: {"moscow leads on day 5", "for the consent to be", "earlier raft term"},
 		19: {"survives or vanishes"},
 	}
 	for _, l := range allLessons(t) {
@@ -66,6 +66,19 @@ func TestTasksDoNotStateTheirPredictions(t *testing.T) {
 		for _, phrase := range phrases {
 			if strings.Contains(read, phrase) {
 				t.Errorf("%s gives an answer away: %q", l.ID, phrase)
+			}
+		}
+	}
+}
+
+// A student who has not read the paper picks the option with the most conditions.
+func TestRightOptionDoesNotStandOut(t *testing.T) {
+	for number, id := range map[int]string{14: "stored", 15: "fresh"} {
+		q := allLessons(t)[number-1].Question(id)
+		right := q.Options[slices.IndexFunc(q.Options, func(o lessons.Option) bool { return o.Is == q.Answer })]
+		for _, o := range q.Options {
+			if len(o.Says) < len(right.Says) || strings.Count(o.Says, ",") != strings.Count(right.Says, ",") {
+				t.Errorf("exercise %d: %q stands out beside %q", number, right.Says, o.Says)
 			}
 		}
 	}

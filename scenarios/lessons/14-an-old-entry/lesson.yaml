@@ -1,5 +1,5 @@
 title: Three of five nodes have stored it
-teaches: when is an entry of an earlier Raft term committed?
+teaches: when is a log entry committed?
 minutes: 40
 courses: [systems]
 edit: term.yaml
@@ -20,8 +20,8 @@ questions:
   - id: stored
     ask: Look at the logs at the end of day 4. Is the consent committed?
     options:
-      - {is: "yes", says: "three copies of five are enough"}
-      - {is: "no", says: "three copies are not enough here"}
+      - {is: "yes", says: "every later leader is certain to have it"}
+      - {is: "no", says: "a later leader may or may not have it"}
     answer: "no"
     points: 4
     why: >-
@@ -50,7 +50,7 @@ questions:
       stays: Moscow has an entry from a different term at that index. A follower deletes an entry that conflicts with the leader's, and all that follow it.
 
 checks:
-  - {id: recorded, text: "Paris's consent is committed on day 4, while Paris is leader", points: 8}
+  - {id: recorded, text: "Paris's log, with its consent, is committed on day 4, while Paris is leader", points: 8}
   - {id: few, after: recorded, text: Paris's entries reach as few nodes as possible, points: 4}
 
 feedback:

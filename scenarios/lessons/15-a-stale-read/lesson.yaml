@@ -40,8 +40,8 @@ questions:
   - id: fresh
     ask: Dogwood could ask any node. Whose response is certain to include every move that was committed before it asked?
     options:
-      - {is: own, says: "its own node's, once that has applied its whole log"}
-      - {is: any, says: "any follower's, if it has just heard from the leader"}
+      - {is: own, says: "its own node's, once it has applied every entry in its log, and a majority has confirmed its term since the request"}
+      - {is: any, says: "any follower's, once it has applied an entry of its own term, and the leader has sent it a heartbeat since the request"}
       - {is: leader, says: "the leader's, once it has committed an entry of its own term, and a majority has confirmed it since the request"}
     answer: leader
     points: 4
@@ -50,8 +50,8 @@ questions:
       until it commits an entry of its own term, such as a no-op. And after the request arrives, it must exchange heartbeats with
       a majority, because another leader may have replaced it. Even then, its response can be stale by the time Dogwood uses it.
     feedback:
-      own: Its own copy can be stale, and Dogwood has no way to tell.
-      any: The leader can commit a move without this follower, so its copy can be stale too.
+      own: A node can be in the current term and still lack committed entries, as Dogwood's does. Its copy is then stale.
+      any: The leader can commit a move without this follower, and a heartbeat carries no entries. So its copy can be stale too.
 
 checks:
   - id: alone
