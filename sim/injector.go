@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/hashicorp/raft"
@@ -48,20 +49,11 @@ func (in *injector) inject(it Item, carryOut func(*scenarios.Fault) string) {
 	}
 }
 
-// targetsOf returns a fault with the capitals that "leader" and "restart: everything" mean now. If
+// targetsOf returns a fault with the capitals that "leader" and a restart mean now. If
 // they mean nobody, it also returns why.
 func (in *injector) targetsOf(f *scenarios.Fault) (found *scenarios.Fault, failed string) {
-	if f.Kind == scenarios.FaultRestart && len(f.Capitals) == 0 {
-		found = &scenarios.Fault{Kind: f.Kind}
-		for _, c := range in.capitals {
-			if c.machine == nil {
-				found.Capitals = append(found.Capitals, c.id)
-			}
-		}
-		if len(found.Capitals) == 0 {
-			return f, "no node is down"
-		}
-		return found, ""
+	if f.Kind == scenarios.FaultRestart {
+		return in.targetsOfRestart(f)
 	}
 	if !f.NamesLeader(&in.scenario.Charter) {
 		return f, ""
@@ -80,6 +72,24 @@ func (in *injector) targetsOf(f *scenarios.Fault) (found *scenarios.Fault, faile
 		return notPlayed, in.scenario.Charter.Name(leader) + " is leader and has no link to itself"
 	}
 	return found, ""
+}
+
+// targetsOfRestart narrows a restart to those of its nodes that are down. If there are none, the step fails.
+func (in *injector) targetsOfRestart(f *scenarios.Fault) (found *scenarios.Fault, failed string) {
+	named := slices.Clone(f.Capitals)
+	if len(named) == 0 {
+		for _, c := range in.capitals {
+			named = append(named, c.id)
+		}
+	}
+	down := slices.DeleteFunc(named, func(id string) bool { return in.byID[id].machine != nil })
+	switch {
+	case len(down) > 0:
+		return &scenarios.Fault{Kind: f.Kind, Capitals: down}, ""
+	case len(f.Capitals) == 0:
+		return f, "no node is down"
+	}
+	return f, "" // carryOut says of each node that it is already running
 }
 
 // carryOut carries out a fault. If that fails for one or more capitals, it returns the reasons, and

@@ -104,6 +104,27 @@ expect:
   - {plan: truce, tally: {consent: 0}, not: true}`, 1)
 }
 
+func TestRestartRepairsTheNodesThatAreDown(t *testing.T) {
+	for _, x := range []struct{ crash, restart, want string }{
+		{"kyiv", "all", "[kyiv]"},
+		{"[paris, kyiv]", "everyone", "[paris kyiv]"},
+		{"[paris, kyiv]", "[kyiv, moscow]", "[kyiv]"},
+		{"[paris, kyiv]", "everything", "[paris kyiv]"},
+		{"kyiv", "moscow", "[moscow]Moscow's node is already running"},
+	} {
+		script := fmt.Sprintf("script: [{at: 1h, crash: %s}, {at: 2h, restart: %s}]\n", x.crash, x.restart)
+		got := ""
+		for _, it := range playText(t, "capitals: [london, paris, kyiv, washington, moscow]\n"+script).Timeline {
+			if it.Kind == sim.ItemFault && it.Fault.Kind == scenarios.FaultRestart {
+				got += fmt.Sprint(it.Fault.Capitals, it.Failed)
+			}
+		}
+		if got != x.want {
+			t.Errorf("%sgot the restart %q, want %q", script, got, x.want)
+		}
+	}
+}
+
 func TestNodeRestartsWithoutTrailingLogs(t *testing.T) {
 	r := playText(t, `format: 2
 capitals: [north, south, isle]

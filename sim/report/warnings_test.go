@@ -89,6 +89,7 @@ func TestEachStepIsAccountedFor(t *testing.T) {
 			"lapsed\n7: .*never recorded.*\n8: .*never recorded.*", ""},
 		"a heal for a crash":        {all, "at: 1d, crash: south; at: 2d, heal: south", "", "lapsed\n7: .*use \"restart\"", ""},
 		"a restart without a crash": {all, "at: 1d, restart: south", "", "lapsed\n6: .*already running.*", ""},
+		"a restart of all for one":  {all, "at: 1d, crash: south; at: 2d, restart: all", "", "lapsed", ""},
 	} {
 		for line, want := range map[string]string{"": x.old, "format: 2\n": cmp.Or(x.now, x.old)} {
 			outcomes, warnings := toldOf(t, scriptedFile(x.procedure, x.steps, x.rest+line))
