@@ -20,11 +20,6 @@ func ChaosFlag() cli.Flag {
 		"and process vote deadlines only when a move arrives")
 }
 
-func LogLevelFlag() cli.Flag {
-	return console.ChoiceFlag("log-level", "minimum log level `L`: debug, info, warn or error",
-		"info", "debug", "info", "warn", "error")
-}
-
 // ServePage serves the page of a capital's conference to browsers of this machine. If there can be
 // no page, it returns nil and, unless ctx has ended, prints the reason. The caller closes the page.
 func ServePage(ctx context.Context, e *console.Env, config *host.Config, typed page.Typed, others ...*host.Config) (p *live.Server) {

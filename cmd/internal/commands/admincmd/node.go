@@ -95,6 +95,9 @@ func runNode(e *console.Env, c *cli.Context) (err error) {
 		log.Warn(`cannot lock node.lock, so "parley up" and "parley down" will not detect that this node is running`,
 			zap.Error(err))
 	} else {
+		if err := launch.SaveLogLevel(config, c.String("log-level")); err != nil {
+			log.Warn(`cannot save the log level, so "parley restart" will not keep it`, zap.Error(err))
+		}
 		noteEnd := config.NoteEnd()
 		defer func() {
 			if running.Err() != nil { // it was asked to end

@@ -65,7 +65,8 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 		case f.Kind == scenarios.FaultCrash && (!isDown || isFrozen):
 			err = conference.Crash(ctx, config)
 		case f.Kind == scenarios.FaultRestart && isDown:
-			err = conference.Restart(c.Context, config, launch.StartOptions(e, true, "info")) // a long record takes longer than --wait
+			options := launch.StartOptions(e, true, launch.LastLogLevel(config))
+			err = conference.Restart(c.Context, config, options) // a long record takes longer than --wait
 		default:
 			unchanged = append(unchanged, config.Capital)
 			continue

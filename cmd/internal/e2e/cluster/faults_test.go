@@ -6,6 +6,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"os"
 	"strconv"
 	"strings"
 	"syscall"
@@ -200,5 +201,22 @@ func BenchmarkMoveAfterHeal(b *testing.B) {
 			}
 			b.ReportMetric(slowest.Seconds(), "slowest-s")
 		})
+	}
+}
+
+func TestRestartKeepsTheLogLevel(t *testing.T) {
+	t.Parallel()
+	w := harness.NewWorkplace(t, "north", "south", "isle")
+	for _, level := range []string{"error", "info"} {
+		w.Up("talks", w.Scenario, "--log-level", level)
+		w.At("talks").Want(0, "crash isle")
+		w.Delete("talks", "isle", host.LogFile)
+		w.At("talks").Want(0, "restart")
+		w.Down("talks")
+		log, err := os.ReadFile(w.Path("talks", "isle", host.LogFile))
+		w.Check(err)
+		if hasInfo := strings.Contains(strings.ToLower(string(log)), "\tinfo\t"); hasInfo != (level == "info") {
+			t.Errorf("with the level %s, the restarted node logs:\n%s", level, log)
+		}
 	}
 }
