@@ -74,7 +74,9 @@ func (p *linter) lint(f value) {
 		p.lintNegations(v)
 	}
 	p.lintScores(f)
+	p.lintOtherwise(f)
 	p.lintBargains(f)
+	p.lintTrailingLogs(f.at("machines"))
 }
 
 // hasProgram reports whether a program plays one of the capitals.

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -41,6 +42,23 @@ func (p *linter) lintScores(f value) {
 		if s.Move != nil && s.Move.Verb == terms.VerbAmend {
 			p.lintPoints(s.Move.Set, values[i].at("set"))
 		}
+	}
+}
+
+// lintOtherwise warns if a policy names a vote that its capital's points overrule.
+func (p *linter) lintOtherwise(f value) {
+	for _, party := range p.scenario.Parties {
+		policy := party.Policy
+		if policy == nil || policy.Otherwise == AnswerConsent || len(policy.Program) > 0 || !party.CountsPoints() {
+			continue
+		}
+		v, key, fix := f.at("capitals", party.Capital, "policy"), "policy", `write "policy: {}" to vote by points`
+		if v.has("otherwise") {
+			v, key, fix = v.at("otherwise"), "otherwise", `remove "otherwise" to vote by points`
+		}
+		problem := fmt.Sprintf(`"%s: %s" is ignored: %s counts points, so it consents to a plan that is worth enough`,
+			key, policy.Otherwise, party.Capital)
+		p.warnWithFixes(v.atKey(), problem, fix, "remove the capital's points")
 	}
 }
 

@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -35,9 +36,6 @@ func (p *linter) lintScript(values []value) {
 			by = by[:1]
 		}
 		if why := cmp.Or(p.refusal(s.Move, by), p.whyNoDelay(s), p.whyNoReplacement(s)); why != "" {
-			if s.Move.Verb == terms.VerbVeto {
-				why += "; a member without a veto can vote no with object: " + WriteText(s.Move.Plan)
-			}
 			p.warn(at, "a move in this step will be refused: %s", why)
 		}
 	}
@@ -63,13 +61,40 @@ func (p *linter) refusal(m *terms.Move, by []string) string {
 		return ""
 	}
 	p.addWork(Position{1, 1}, len(allowed)*len(by))
-	if !slices.ContainsFunc(by, func(id string) bool { return !slices.Contains(allowed, id) }) {
+	refused := slices.DeleteFunc(slices.Clone(by), func(id string) bool { return slices.Contains(allowed, id) })
+	switch {
+	case len(refused) == 0:
 		return ""
-	} else if len(allowed) == 0 {
-		return `no capital can make this move (voting on an obligation or accusation requires "verified_by" in the plan; ` +
-			`a veto requires a rule that grants one, such as "no_objection_from")`
+	case m.Verb == terms.VerbVeto && m.Step == "":
+		return p.whyNoVeto(plan, refused)
+	case len(allowed) == 0:
+		return `no capital can make this move (voting on an obligation or accusation requires "verified_by" in the plan)`
 	}
 	return "only " + joinWords(slices.Compact(slices.Sorted(slices.Values(allowed))), "and") + " can make this move"
+}
+
+// whyNoVeto says that some capitals have no veto on a plan, and what to write instead, in the words of a run.
+func (p *linter) whyNoVeto(plan *Plan, ids []string) string {
+	var names []string
+	for _, id := range ids {
+		names = append(names, p.scenario.Charter.Name(id))
+	}
+	why := fmt.Sprintf("the rule gives %s no veto on %s", joinWords(names, "and"), plan.ID)
+	for _, stage := range p.scenario.Charter.Procedure(plan.Draft.Procedure).Stages {
+		p.addWork(plan.Pos, len(ids)*len(stage.Members))
+		if slices.ContainsFunc(ids, func(id string) bool { return !slices.Contains(stage.Members, id) }) {
+			continue
+		}
+		holders := slices.Clone(ids)
+		for _, clause := range stage.Rule.Rules { // the advice must not take a veto away
+			if stage.Rule.Kind == terms.RuleAll && clause.Kind == terms.RuleNoObjectionFrom {
+				holders = append(holders, clause.Capitals...)
+			}
+		}
+		return fmt.Sprintf(`%s; to vote no, use "object: %s"; to allow the veto, add "veto: %s" next to the rule`,
+			why, WriteText(plan.ID), WriteValue(terms.Set(holders...)))
+	}
+	return why + `; only the "members" of a stage can vote in it`
 }
 
 // allowedCapitals returns the capitals that may make a move on a plan. The list can be too long:

@@ -15,6 +15,12 @@ func (s *Scenario) Bargains() bool { return slices.ContainsFunc(s.Parties, Party
 
 func (p Party) bargains() bool { return p.Policy != nil && p.Policy.Bargains }
 
+// CountsPoints reports whether the capital's scores decide its votes: it also has a walk-away, concedes or bargains.
+func (p *Party) CountsPoints() bool {
+	concedes := p.Policy != nil && p.Policy.Concession != nil
+	return len(p.Scores) > 0 && (p.WalkAway != nil || concedes || p.bargains())
+}
+
 // OpenedByBargainer returns the plan that a capital that bargains proposes by itself: the first
 // one, if the script proposes none. Otherwise it returns nil.
 func (s *Scenario) OpenedByBargainer() *Plan {

@@ -105,6 +105,7 @@ func TestOldEntryIsMarkedByTheLogs(t *testing.T) {
 func TestRunsAdviseNothingForbidden(t *testing.T) {
 	for _, l := range allLessons(t) {
 		s := must(scenarios.Parse(l.Edit, l.Files[l.Edit]))
+		s.Warnings = lesson.Warnings(l, s)
 		if l.Number == 8 { // its task is the rule that reads the weights
 			s.Warnings = slices.DeleteFunc(s.Warnings, func(w scenarios.Problem) bool { return strings.Contains(w.Path, ".weights.") })
 		}

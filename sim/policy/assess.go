@@ -60,9 +60,7 @@ func assess(party *scenarios.Party, horizon terms.Duration, text []terms.Setting
 }
 
 // IsScored reports whether the points of a capital count: see Assessment.Scored.
-func IsScored(p *scenarios.Party) bool {
-	return len(p.Scores) > 0 && (p.WalkAway != nil || p.Policy != nil && (p.Policy.Concession != nil || p.Policy.Bargains))
-}
+func IsScored(p *scenarios.Party) bool { return p.CountsPoints() }
 
 // TooFewPoints reports whether the text is worth less than the capital's walk-away.
 func (a Assessment) TooFewPoints() bool { return a.Scored && a.Points < a.WalkAway }

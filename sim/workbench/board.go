@@ -111,7 +111,7 @@ func (e *Engine) showBoard(ctx context.Context, q *question) (*board, error) {
 	b.OpensOnRun = opensOnRun(q.s) && !b.Positions
 	b.OnlyRun = q.lesson == nil && !q.reading.hasPrograms && isPurelyScripted(q.s)
 	b.Scripted = scriptedVoters(q.s)
-	if b.Problems = problemsOf(q.s.Warnings, true); q.Places {
+	if b.Problems = q.warnings(); q.Places {
 		o := &Outcome{Problems: b.Problems, Folds: []Fold{}}
 		o.addNotes(q.s, q.file())
 		b.Problems, b.Folds = o.Problems, o.Folds

@@ -93,7 +93,7 @@ func quick(ctx context.Context, q *question) (*Outcome, error) {
 	if err != nil {
 		return nil, err
 	}
-	o.Title, o.Problems = titleOfScenario(s), problemsOf(s.Warnings, true)
+	o.Title, o.Problems = titleOfScenario(s), q.warnings()
 	o.addNotes(s, q.file())
 	o.Moments, o.Cause = end.moments(s), end.cause(end.plan, q.file())
 	o.addCounts(ctx, s, end, end.plan)

@@ -29,6 +29,9 @@ func (q *question) keepsBack() bool {
 	return q.lesson != nil && q.Work.PassedAt == nil && !q.Work.SolutionUsed && q.Work.Hints <= len(q.lesson.Hints)
 }
 
+// warnings returns those of the file, except what advises against the task of the open exercise.
+func (q *question) warnings() []Problem { return problemsOf(lesson.Warnings(q.lesson, q.s), true) }
+
 // lessonOf returns the exercise of some work. It keeps the last one, since each question needs it.
 func (e *Engine) lessonOf(w *lesson.Work) (*lessons.Lesson, error) {
 	e.mu.Lock()

@@ -105,3 +105,19 @@ func TestPressIsAllowed(t *testing.T) {
 		t.Errorf("got the presses %v and %d fixed articles; want all articles of exercise 9 and of the teacher's, and some fixed ones", pressed, fixed)
 	}
 }
+
+func TestExerciseHasNoWarningAboutItsKey(t *testing.T) {
+	l, err := lesson.Find("13")
+	if err != nil {
+		t.Fatal(err)
+	}
+	e := newEngine()
+	for _, name := range []string{"quick", "board"} {
+		for _, work := range []*lesson.Work{lesson.NewWork(l, time.Time{}), nil} {
+			got := fmt.Sprint(ask(t, e, name, object{"text": string(l.Files[l.Edit]), "work": work})["problems"])
+			if strings.Contains(got, "safety guards") != (work == nil) {
+				t.Errorf("%s, in the exercise: %t: got the problems %s", name, work != nil, got)
+			}
+		}
+	}
+}

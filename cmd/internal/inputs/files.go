@@ -57,6 +57,9 @@ func Read(e *console.Env, name string) (*Source, error) {
 		saved, _ := textfile.Decode(text) // Parse has decoded it, too
 		text = []byte(saved.Text)
 	}
+	if err == nil {
+		fitWarningsToExercise(s)
+	}
 	return &Source{Scenario: s, Text: text}, err
 }
 

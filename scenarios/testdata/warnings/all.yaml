@@ -55,7 +55,7 @@ script:
   - {at: 2h, propose: small, by: paris}
   - {at: 1h, consent: peace, by: [paris, moscow]}
   - {at: 3h, consent: small, by: [paris, moscow]} # warning: script[4].by: a move in this step will be refused: only kyiv, london and paris can make this move
-  - {at: 3h, veto: small, by: [paris, kyiv]} # warning: script[5].by: a move in this step will be refused: only paris can make this move
+  - {at: 3h, veto: small, by: [paris, kyiv]} # warning: script[5].by: a move in this step will be refused: the rule gives Kyiv no veto on small
   - {at: 3h, veto: peace, by: moscow}
   - {at: 3h, amend: peace, by: london, set: {line: b}} # warning: script[7].by: a move in this step will be refused: only paris can make this move
   - {at: 3h, object: peace, by: ankara} # warning: script[8].by: a move in this step will be refused: only kyiv, london, moscow and paris can make this move
@@ -89,4 +89,27 @@ procedures:
       - {rule: {weight: 3, of: votes}, members: [kyiv, paris]}
       - {rule: {share: 50%, of: members}}
 plans: {peace: {procedure: way, terms: {truce: true}}}
+script: [{at: 0h, propose: peace, by: paris}]
+---
+procedures: {way: {stages: [{rule: majority}]}}
+script:
+  - {at: 0h, propose: peace, by: paris}
+  - {at: 1h, veto: peace, by: kyiv} # warning: the rule gives Kyiv no veto on peace … "object: peace" … "veto: [kyiv]"
+  - {at: 1h, veto: peace, by: ankara} # warning: the rule gives Ankara no veto on peace; only the "members"
+---
+procedures: {way: {stages: [{rule: majority, veto: paris, window: 5d}]}}
+script:
+  - {at: 0h, propose: peace, by: paris}
+  - {at: 1h, veto: peace, by: [paris, kyiv]} # warning: the rule gives Kyiv no veto … "veto: [kyiv, paris]"
+---
+machines: {trailing_logs: 0} # warning: machines.trailing_logs: "trailing_logs" turns off two safety guards
+script: [{at: 0h, propose: peace, by: paris}]
+---
+machines: {snapshot_threshold: 2}
+capitals:
+  london: {scores: {force: {un: 5}}, walk_away: 1, policy: {otherwise: abstain}} # warning: "otherwise: abstain" is ignored: london counts points
+  paris: {scores: {force: {un: 5}}, policy: {bargains: true, otherwise: silence}} # warning: "otherwise: silence" is ignored
+  kyiv: {scores: {force: {un: 5}}, walk_away: 1, policy: object} # warning: "policy: object" is ignored … "policy: {}"
+  moscow: {scores: {force: {un: 5}}, policy: {otherwise: abstain}}
+  ankara: {scores: {force: {un: 5}}, walk_away: 1, policy: {otherwise: consent}}
 script: [{at: 0h, propose: peace, by: paris}]
