@@ -85,6 +85,7 @@ func TestSite(t *testing.T) {
 	t.Run("Moment", func(t *testing.T) { testMoment(t, "file://"+file) })
 	t.Run("Stage", func(t *testing.T) { testStage(t, "file://"+file) })
 	t.Run("Puzzles", func(t *testing.T) { testPuzzles(t, "file://"+file) })
+	t.Run("Members", func(t *testing.T) { testMembers(t, "file://"+file) })
 	t.Run("LongLecture", func(t *testing.T) { openLongLecture(t, "file://"+file) })
 	t.Run("EarlyPrediction", func(t *testing.T) { testEarlyPrediction(t, "file://"+file) })
 	t.Run("SlowEngine", func(t *testing.T) { testSlowEngine(t, "file://"+file) })

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -53,17 +54,45 @@ func testPuzzles(t *testing.T, address string) {
 	}
 	p := browser.Open(t, address, 1366, 768, false)
 	chooseWay(p, "Solve a Raft puzzle")
-	p.Await(says("0 of 11 solved"))
+	p.Await(says("0 of 13 solved"))
 	other := p.Beside(address + "#stage=p-split.6.t1t2t3d1d8")
 	browser.Eval[string](p, `location.hash = "stage=p-forget.9.t1t2d1d5c0s0d3d8"`)
 	other.Await(says("Solved"))
 	p.Await(says("London has voted twice"))
 	browser.Eval[int](other, `(window.isOld = true, location.hash = "stage=puzzles", location.reload(), 0)`)
-	other.Await("!window.isOld && " + says("2 of 11 solved"))
+	other.Await("!window.isOld && " + says("2 of 13 solved"))
 	browser.Eval[string](other, `(localStorage["parley.puzzles"] = "{", location.hash = "stage=p-elect.9.t2n7")`)
 	other.Await(says("the puzzle stays solved") + " && " + says("so it was left unchanged"))
 	if got := browser.Eval[string](other, `localStorage["parley.puzzles"]`); got != "{" {
 		t.Errorf("the damaged progress was replaced by %s", got)
+	}
+}
+
+// testMembers plays the scenes and the puzzles about changes of members in WebAssembly.
+func testMembers(t *testing.T, address string) {
+	p := browser.Open(t, address+"#stage=free.0", 1280, 720, false)
+	t.Cleanup(func() { p.MustBeClean("blob:") })
+	for _, scene := range []string{"leave", "join"} {
+		want, err := os.ReadFile("sim/internal/stage/testdata/" + scene + ".txt")
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := browser.Eval[string](p, `(async ({stage}) => {
+			stage.begin("`+scene+`");
+			await stage.turns;
+			for (let i = 0; i < 80 && !stage.frames[stage.at].sceneEnds; i++) await (stage.next.click(), stage.turns);
+			return stage.frames.map((f) => f.head + f.rest + "\n").join("");
+		})(parley)`)
+		if got != string(want) {
+			t.Errorf("the scene is:\n%s\nwant:\n%s", got, want)
+		}
+	}
+	for _, id := range []string{"p-shrink", "p-undo"} {
+		browser.Eval[string](p, `parley.stage.ask({do: "puzzles"}).then(({puzzles}) =>
+			location.hash = "stage=" + puzzles.find((p) => p.id === "`+id+`").solution.replace(/^[^.]+/, "`+id+`"))`)
+		p.Await(`parley.stage.puzzles.game?.puzzle.id === "` + id + `"`)
+		browser.Eval[int](p, `(parley.stage.puzzles.play((game) => game.go(Infinity)), 0)`)
+		p.Await(`parley.stage.puzzles.progress.now.puzzles["` + id + `"]?.solved === true`)
 	}
 }
 

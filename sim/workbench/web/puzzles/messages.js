@@ -3,6 +3,7 @@
 import { count, h, put } from "../../../internal/web/dom.js";
 import { termClass } from "../../../internal/web/logrows.js";
 import { contentIn } from "../stage/card.js";
+import { ABOUT_MEMBERS } from "../stage/members.js";
 import { button } from "../stage/parts.js";
 
 /** @typedef {import("../stage/stage.js").Flight} Flight */
@@ -23,7 +24,9 @@ export class Messages {
     this.rows = h("ol");
     this.guide = h("div.puzzle-guide", {},
       Object.entries(BUTTONS).map(([name, does]) => h("p", {}, h("b", {}, name), ` ${does}`)));
-    this.el = h("section.card.puzzle-messages", { "aria-label": "The messages" }, this.head, this.rows, this.guide);
+    this.aboutMembers = h("p.puzzle-guide", {}, ABOUT_MEMBERS);
+    this.el = h("section.card.puzzle-messages", { "aria-label": "The messages" },
+      this.head, this.rows, this.guide, this.aboutMembers);
   }
 
   /** @param {Game} game */
@@ -37,6 +40,7 @@ export class Messages {
     put(this.rows, flying.map((flight, place) => this.row(game, flight, place)));
     this.rows.scrollTop = top;
     this.guide.hidden = game.puzzle.number > 1;
+    this.aboutMembers.hidden = !game.frame.members;
     this.hooks.point();
   }
 

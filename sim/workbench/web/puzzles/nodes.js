@@ -3,20 +3,24 @@
 import { h, put, setText } from "../../../internal/web/dom.js";
 import { requestsOf } from "../stage/client.js";
 import { logsOf } from "../stage/logs.js";
+import { changeOf, removedAt } from "../stage/members.js";
 import { StageNetwork } from "../stage/network.js";
 import { button } from "../stage/parts.js";
 
 /** @typedef {import("./game.js").Game} Game */
 
 /** Cut off and Reconnect are two buttons, since a partly connected node offers both. */
-const PRESSES = [{ amend: "Amend" }, { retry: "Retry" }, { timeout: "Time out" }, { isolate: "Isolate" },
-  { reconnect: "Reconnect" }, { crash: "Crash", restart: "Restart" }];
+const PRESSES = [{ veto: "Veto", lift: "Lift veto" }, { amend: "Amend" }, { retry: "Retry" }, { timeout: "Time out" },
+  { isolate: "Isolate" }, { reconnect: "Reconnect" }, { crash: "Crash", restart: "Restart" }];
 
 const HOLDS = " is a node's state after applying its log: a proposed truce with a buffer of 20 km, " +
   "which the parties have not decided on yet.";
 
 export class Nodes {
-  /** @param {{press: (press: object) => void, choose: (chosen: number[]) => void, open: () => void}} hooks */
+  /**
+   * @param {{press: (press: object) => void, refuse: (why: string) => void, choose: (chosen: number[]) => void,
+   *   open: () => void}} hooks
+   */
   constructor(hooks) {
     this.hooks = hooks;
     this.picture = h("div.network");
@@ -40,12 +44,12 @@ export class Nodes {
       put(this.picture, this.network.svg);
       this.network.resized();
     }
-    this.network.showFrame(frame);
+    this.network.showFrame(frame, removedAt(game.frames, game.at));
     this.network.choose([chosen]);
     this.el.classList.toggle("no-links", !game.allows("cut"));
     setText(this.owner, frame.nodes[chosen].name);
     setText(this.help, game.allows("cut") ? "Click a node or link." : "Click a node.");
-    put(this.buttons, this.pressesOn(game, chosen));
+    put(this.buttons, this.pressesOn(game, chosen), frame.members && this.removal(game, chosen));
     this.showLogs(game);
   }
 
@@ -66,12 +70,24 @@ export class Nodes {
     return [buttons, groups.length === 1 && role === "leader" && h("small", {}, "A leader has no election timer.")];
   }
 
+  /**
+   * removal returns the button that removes a node. If that is not possible, a click gives the reason.
+   * @param {Game} game
+   * @param {number} capital
+   */
+  removal({ frame }, capital) {
+    const { press, why } = changeOf(frame, capital);
+    const onclick = () => (press ? this.hooks.press(press) : this.hooks.refuse(why));
+    return button("", "Remove", onclick, { "data-key": "remove", "aria-disabled": String(!press), title: why });
+  }
+
   /** @param {Game} game */
   showLogs({ frame, frames, midway, puzzle }) {
     const columns = Math.max(5, ...frames[0].nodes.map((node) => node.entries.length));
     const requests = puzzle.allowed.includes("amend") ? frame.nodes.flatMap(requestsOf) : [];
+    this.logs.classList.toggle("with-members", Boolean(frame.members));
     this.logs.style.setProperty("--columns", String(columns));
-    put(this.logs, h("div", {}, logsOf(frame, undefined, { columns, midway })),
+    put(this.logs, h("div", {}, logsOf(frame, undefined, { columns, midway, withCounts: Boolean(frame.members) })),
       requests.length > 0 && h("div.puzzle-guide", {}, requests),
       puzzle.number === 1 && h("p.puzzle-guide", {}, h("b", {}, "20 km · open"), HOLDS),
       h("p.key", {}, "Number: term. Filled: known to be committed."));

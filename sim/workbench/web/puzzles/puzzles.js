@@ -50,7 +50,8 @@ export class Puzzles {
     this.list = new PuzzleList(this.progress);
     this.goal = new Goal({ hint: (n) => this.showHint(n), ask: (is) => this.showQuestion(is),
       leaveDeadEnd: () => this.play((game) => game.leaveDeadEnd()) });
-    this.nodes = new Nodes({ press, choose: (chosen) => this.choose(chosen),
+    const refuse = (/** @type {string} */ why) => this.play((game) => (game.note = why));
+    this.nodes = new Nodes({ press, refuse, choose: (chosen) => this.choose(chosen),
       open: () => this.openCard(this.card.shows === "node" ? "" : "node") });
     this.card = new StageCard(press, open, () => this.openCard(""));
     this.messages = new Messages({ press, open, point: (flight) => this.nodes.network?.trace(flight) });

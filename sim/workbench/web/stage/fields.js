@@ -104,7 +104,8 @@ function ofVote({ lastLogIndex, lastLogTerm }, from, to) {
     lastLogIndex: `${from}'s last log index. It matters only if both logs end in the same term: ` +
       `then ${to} refuses if its own goes beyond ${lastLogIndex}.`,
     term: `The term that ${from} wants to lead. ${to} refuses if it is in a later term. ` +
-      `If it is in an earlier one, it adopts this term, even if it refuses.`,
+      `If it is in an earlier one, it adopts this term, even if it refuses. ` +
+      "In hashicorp/raft, it does so only if it counts the candidate as a member.",
     candidateId: `The candidate requesting the vote. If ${to} grants the vote, it stores this as votedFor, ` +
       `and refuses all others in this term.`,
     LeadershipTransfer: "The visualizer sets this in each request. " +
@@ -120,8 +121,8 @@ function ofVoteAnswer({ voteGranted }, from) {
   return {
     voteGranted: voteGranted
       ? `${from} saved this vote to disk before responding. The vote counts only in the election it was requested for.`
-      : "A node refuses if it is in a later term, has voted for another node in this term, or has a more up-to-date log. " +
-        "The response does not say which.",
+      : "A node refuses if it is in a later term, has voted for another node in this term, has a more up-to-date log, " +
+        "or (in hashicorp/raft) does not count the candidate as a member. The response does not say which.",
     term: `${from}'s currentTerm when it responded. A candidate that sees a later term than its own adopts it and becomes a follower.`,
   };
 }
@@ -145,7 +146,7 @@ export const NODE_MEANINGS = {
 /** @type {Record<string, string>} */
 export const LEADER_MEANINGS = {
   matchIndex: "The highest index known to be replicated on a follower. It starts at 0 and only increases. " +
-    "An entry from the leader's own term is committed once a majority of nodes, including the leader, have stored it.",
+    "An entry from the leader's own term is committed once a majority of its members have stored it.",
   nextIndex: "The next entry to send. It is a guess: it starts just past the end of the new leader's log, " +
     "decreases on rejection and increases on success. It can be too high, so it is never used to decide a commit.",
 };
