@@ -59,15 +59,18 @@ func Class(all []Summary) []chart.Section {
 		return cmp.Or(exercises[a].Lesson-exercises[b].Lesson, strings.Compare(a, b))
 	})
 	points.Blocks = pointTables(best, numbers)
+	advice := "put each student's work in a directory named after them"
+	if !slices.ContainsFunc(all, func(g Summary) bool { return g.isLevelGiven }) {
+		advice += ", and give its level with --students-at"
+	}
 	for _, student := range slices.Sorted(maps.Keys(files)) {
 		if n := len(files[student]); n > 1 {
 			of := map[bool]string{true: "both", false: "all"}[n == 2]
 			note := fmt.Sprintf("%s: found %d files with this student name and used the highest score from %s. "+
 				"If these are different students, change the name in one file.", student, n, of)
 			if paths := slices.Sorted(maps.Keys(files[student])); slices.ContainsFunc(paths, func(path string) bool { return filepath.Ext(path) != ".json" }) {
-				note = fmt.Sprintf("%s: found multiple submissions (%s) and used the highest score. If these are different students, "+
-					"put each student's work in a directory named after them, and give its level with --students-at.",
-					student, text.Join(paths, "and"))
+				note = fmt.Sprintf("%s: found multiple submissions (%s) and used the highest score. "+
+					"If these are different students, %s.", student, text.Join(paths, "and"), advice)
 			}
 			points.Blocks = append(points.Blocks, chart.Para{Text: note, Look: chart.Unsure})
 		}

@@ -63,9 +63,30 @@ func (b *budget) piecesIn(entries []entry) (all []piece, rest []entry) {
 		p := piece{path: dir, beside: beside[dir]}
 		p.folder, p.err = b.openFolder(p.beside)
 		all = append(all, p)
+		files = append(files, b.exercisesMixedInto(&p)...)
 	}
 	lost, rest := withoutProgress(rest)
 	return slices.Concat(all, files, lost), rest
+}
+
+// exercisesMixedInto returns a piece with an error for each further exercise whose StateFile is in a folder.
+// Nothing says which of the answers there belong to it.
+func (b *budget) exercisesMixedInto(p *piece) (all []piece) {
+	graded, _ := fileNamed(p.beside, StateFile)
+	for _, e := range p.beside {
+		if p.folder == nil || e.path == graded.path || originalName(e.path) != StateFile {
+			continue
+		}
+		other, err := b.openFolder([]entry{e})
+		if err == nil && other.Lesson.ID != p.folder.Lesson.ID {
+			err = fmt.Errorf("exercise %s is in the same directory as exercise %s. Move its files into a separate directory",
+				shortName(other.Lesson), shortName(p.folder.Lesson))
+		}
+		if err != nil {
+			all = append(all, piece{path: path.Join(p.path, e.path), err: err})
+		}
+	}
+	return all
 }
 
 // exerciseDirs returns the folders with a StateFile, and the paths of these files.
@@ -214,8 +235,7 @@ func (p *piece) ungradedCopies() []string {
 		graded, _ := fileNamed(p.beside, name)
 		for _, e := range p.beside {
 			isCopy := e.path != graded.path && originalName(path.Base(e.path)) == originalName(name)
-			isSolution := p.folder.State.SolutionUsed && path.Dir(e.path) == "solution"
-			if isCopy && !isSolution && !p.isInOtherExercise(e) {
+			if isCopy && !p.isSolution(e) && !p.isInOtherExercise(e) {
 				others = append(others, text.OneLine(e.path))
 			}
 		}
@@ -224,6 +244,31 @@ func (p *piece) ungradedCopies() []string {
 		return nil
 	}
 	return []string{fmt.Sprintf("other copies were not graded: %.200s", strings.Join(others, ", "))}
+}
+
+// ungradedYAML returns a remark if a folder has YAML files that are not part of its exercise.
+func (p *piece) ungradedYAML() []string {
+	isKnown := map[string]bool{}
+	for name := range p.folder.Lesson.Files {
+		isKnown[originalName(path.Base(name))] = true
+	}
+	var names []string
+	for _, e := range p.beside {
+		name := originalName(path.Base(e.path))
+		isYAML := path.Ext(name) == ".yaml" || path.Ext(name) == ".yml"
+		isHidden := slices.ContainsFunc(strings.Split(e.path, "/"), isHiddenName)
+		if isYAML && !isKnown[name] && !isHidden && !p.isSolution(e) && !p.isInOtherExercise(e) {
+			names = append(names, text.OneLine(e.path))
+		}
+	}
+	if names == nil {
+		return nil
+	}
+	return []string{otherFilesRemark(names)}
+}
+
+func (p *piece) isSolution(e entry) bool {
+	return p.folder.State.SolutionUsed && path.Dir(e.path) == "solution"
 }
 
 func (p *piece) isInOtherExercise(e entry) bool {

@@ -155,12 +155,13 @@ func noteSameWork(rows []Summary) {
 func (k *marker) gradeSender(who sender) (rows []Summary) {
 	b := studentBudget()
 	pieces, rest := b.piecesIn(b.expand(k.sent[who], func(entry) bool { return false }))
-	var unread []string
+	var unread, unreadable []string
 	for i := range pieces {
 		p := &pieces[i]
 		g := k.grade(p, b)
 		if p.folder == nil {
 			unread = append(unread, g.Error)
+			unreadable = append(unreadable, g.asOtherWork())
 			continue
 		}
 		g.noteOtherName(who.name)
@@ -170,6 +171,9 @@ func (k *marker) gradeSender(who sender) (rows []Summary) {
 			continue
 		}
 		rows[at] = bestCopy(rows[at], g)
+	}
+	if rows != nil {
+		unread = slices.Clone(unreadable)
 	}
 	var others []entry
 	for _, e := range rest {
@@ -190,9 +194,18 @@ func (k *marker) gradeSender(who sender) (rows []Summary) {
 	}
 	rows[0].Notes = append(rows[0].Notes, unread...)
 	for i := range rows {
-		rows[i].unread = unread
+		rows[i].unread = slices.Concat(rows[i].unread, unread)
+		rows[i].unreadable = unreadable
 	}
 	return rows
+}
+
+// asOtherWork words the error of a hand-in for the summaries of its student's other exercises.
+func (g *Summary) asOtherWork() string {
+	if g.Folder == "." {
+		return "other work was not graded: " + g.Error
+	}
+	return fmt.Sprintf("%s was not graded: %s", text.OneLine(g.Folder), g.Error)
 }
 
 // noteOtherName adds a remark if the name in a saved file cannot be that of the student who has handed it in.
@@ -230,6 +243,8 @@ func (k *marker) grade(p *piece, b *budget) Summary {
 		out.content = sha256.Sum256(fmt.Append(f.State.encode(), files))
 		out.isSaved, out.typedName = p.beside == nil, f.typedName
 		out.note(p.ungradedCopies()...)
+		out.unread = p.ungradedYAML()
+		out.note(out.unread...)
 	}
 	return out
 }
@@ -268,7 +283,7 @@ func Status(all []Summary) sim.Status {
 		switch g := &all[i]; {
 		case g.technical:
 			status = report.Worse(status, sim.StatusUnknown)
-		case g.Error != "":
+		case g.Error != "" || len(g.unreadable) > 0:
 			status = report.Worse(status, sim.StatusInvalid)
 		case !g.Passed:
 			status = report.Worse(status, sim.StatusFailed)

@@ -2,7 +2,6 @@ package lesson
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/parley-sim/parley/scenarios/lessons"
@@ -15,9 +14,14 @@ func OnlyExercise(all []Summary, l *lessons.Lesson) []Summary {
 	type student struct{ name, id string }
 	var rows []Summary
 	places := map[student]int{}
+	unread, unreadable := map[student][]string{}, map[student][]string{}
 	for _, g := range all {
+		who := student{g.Student, g.StudentID}
 		isOther := g.ID != "" && g.ID != l.ID
 		isUnreadable := g.ID == "" && !g.inDownload && g.StudentID == ""
+		if isUnreadable {
+			unreadable[who] = append(unreadable[who], g.asOtherWork())
+		}
 		if g.Student == "" || isUnreadable {
 			if !isOther {
 				rows = append(rows, g)
@@ -27,7 +31,7 @@ func OnlyExercise(all []Summary, l *lessons.Lesson) []Summary {
 		if isOther {
 			g = g.withoutWorkIn(l)
 		}
-		who := student{g.Student, g.StudentID}
+		unread[who] = append(unread[who], g.unread...)
 		at, known := places[who]
 		switch {
 		case !known:
@@ -45,8 +49,14 @@ func OnlyExercise(all []Summary, l *lessons.Lesson) []Summary {
 			rows[at] = bestCopy(rows[at], g)
 		}
 	}
-	for i := range rows { // what could not be read may be this exercise
-		rows[i].note(rows[i].unread...)
+	for who, at := range places { // what could not be read may be this exercise
+		g := &rows[at]
+		g.unread = unread[who]
+		g.note(g.unread...)
+		if g.absent {
+			g.unreadable = slices.Concat(g.unreadable, unreadable[who])
+			g.Reason = g.noWork()
+		}
 	}
 	return rows
 }
@@ -72,24 +82,57 @@ func OnlyExercises(all []Summary, set []*lessons.Lesson) []Summary {
 
 // withoutWorkIn returns the summary of a student who has handed in this work, and none in the exercise l.
 func (g *Summary) withoutWorkIn(l *lessons.Lesson) Summary {
-	out := Summary{Folder: g.Folder, Student: g.Student, StudentID: g.StudentID, inDownload: g.inDownload,
+	return Summary{Folder: g.Folder, Student: g.Student, StudentID: g.StudentID, inDownload: g.inDownload,
 		Lesson: l.Number, ID: l.ID, Title: l.Title, Of: l.Points(), exercise: l,
-		Unanswered: []string{}, Results: []Result{}, absent: true, unread: g.unread}
-	out.Reason = out.whyNot(true)
-	return out
+		Unanswered: []string{}, Results: []Result{}, absent: true, unread: g.unread, unreadable: g.unreadable}
 }
 
-// noWork says that a student has handed in only other exercises.
-func (g *Summary) noWork() string { return fmt.Sprintf("no submission for exercise %s", g.column()) }
+// noWork says that a student has handed in only other exercises, as far as the work can be read.
+func (g *Summary) noWork() string {
+	if len(g.unreadable) > 0 {
+		return "no readable submission for exercise " + g.column()
+	}
+	return "no submission for exercise " + g.column()
+}
 
 // bestCopy returns the better of a student's two copies of one exercise, with a note.
 func bestCopy(first, second Summary) Summary {
-	best := first
+	best, other := first, second
 	if second.beats(&first) {
-		best = second
+		best, other = second, first
 	}
 	best.note("highest score of several submissions")
+	if !best.SolutionUsed && (other.SolutionUsed || other.solutionInCopy) {
+		best.solutionInCopy = true
+		best.note("the solution was shown in another submission")
+	}
+	for _, note := range other.unread {
+		if !slices.Contains(best.unread, note) {
+			best.unread = append(slices.Clip(best.unread), note)
+			best.note(note)
+		}
+	}
 	return best
+}
+
+// noteCopies says on each of a student's copies of one exercise whether it counts.
+func noteCopies(all []Summary) {
+	type work struct{ student, exercise string }
+	counted := map[work]*Summary{}
+	for i := range all {
+		g := &all[i]
+		key, isKnown := work{g.Student, g.ID}, g.Student != "" && g.ID != ""
+		if isKnown && (counted[key] == nil || g.beats(counted[key])) {
+			counted[key] = g
+		}
+	}
+	for i := range all {
+		g := &all[i]
+		if best := counted[work{g.Student, g.ID}]; best != nil && best != g {
+			*best = bestCopy(*best, *g)
+			g.note("not counted: the total uses " + best.Folder)
+		}
+	}
 }
 
 // note adds the notes that the summary does not have yet.

@@ -78,6 +78,7 @@ func (k *marker) nameOwners(paths []string) {
 	joinPuzzles(k.all)
 	k.reportStrays(r)
 	k.noteMerges()
+	noteCopies(k.all)
 	if k.StudentsAt > 0 { // otherwise a student's own copy could be taken for a classmate's
 		noteSameWork(k.all)
 	}
@@ -85,6 +86,7 @@ func (k *marker) nameOwners(paths []string) {
 
 func (k *marker) nameOwner(g *Summary) {
 	name := filepath.Base(g.owner)
+	g.isLevelGiven = k.StudentsAt > 0
 	switch {
 	case g.ID == "":
 		g.Student = k.nameOfUngraded(g, g.isOwnOwner() && isHandInName(g.Folder))

@@ -12,7 +12,7 @@ import (
 
 // The table of points, and the remarks below it.
 
-const legend = "✓ passed   ✗ not passed   … question unanswered   – no work\n? ungraded or partly graded   S solution used"
+const legend = "✓ passed   ✗ not passed   … question unanswered   – no work that can be read\n? ungraded or partly graded   S solution used"
 
 // bestWork returns the work that counts, by student and exercise.
 func bestWork(all []Summary) map[string]map[string]Summary {
@@ -165,8 +165,14 @@ func remarksOn(student string, work map[string]Summary, exercises []string) (blo
 	const unknownExercise = "0"
 	var all []remark
 	about := map[remark]string{}
+	var unread []string
 	for _, n := range append(slices.Clone(exercises), unknownExercise) {
 		g := work[n]
+		unread = append(unread, g.unread...)
+		g.Notes = slices.DeleteFunc(slices.Clone(g.Notes), func(note string) bool { return slices.Contains(g.unread, note) })
+		if n == unknownExercise {
+			g.note(unread...)
+		}
 		r := g.remark(len(exercises) > 1)
 		if r.words != "" && !slices.Contains(all, r) {
 			all = append(all, r)

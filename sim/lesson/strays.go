@@ -53,7 +53,7 @@ func (k *marker) reportStrays(r roster) {
 		}
 		for _, g := range rows {
 			if names != nil {
-				remark := "other files were not graded: " + shortList(names, mostStraysNamed)
+				remark := otherFilesRemark(names)
 				g.unread = append(g.unread, remark)
 				g.note(remark)
 			}
@@ -62,6 +62,10 @@ func (k *marker) reportStrays(r roster) {
 }
 
 const mostStraysNamed = 20
+
+func otherFilesRemark(names []string) string {
+	return "other files were not graded: " + shortList(names, mostStraysNamed)
+}
 
 func (k *marker) reportNoWork(owner string, first stray, names []string) {
 	where := first.path

@@ -1,6 +1,7 @@
 package lesson_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -10,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/depth"
@@ -233,7 +235,7 @@ func TestUnusualHandIns(t *testing.T) {
 		"saved files":       {files{"ana/lesson-1.json": by("Ana Li"), "ben/a/b.json": by("")}, 0, "ana ben", 0, ""},
 		"saved in sections": {files{"a/1.json": by("Ana"), "a/2.json": by("Ben")}, 0, "Ana Ben", 0, "--students-at"},
 		"another's name":    {files{"ana/1.json": by("Ben")}, 1, "ana", 0, "the name in the file is “Ben”"},
-		"in a download":     {moodle, 0, "ana", 0, "more.rar"},
+		"in a download":     {moodle, 0, "ana", 2, "more.rar"},
 	} {
 		zip := filepath.Join(files{"class.zip": c.class.zipped()}.write(t), "class.zip")
 		for _, top := range []string{c.class.write(t), zip} {
@@ -272,6 +274,73 @@ func TestLinksAndLockedDirectories(t *testing.T) {
 	for _, g := range all {
 		if g.Passed != isReadable[g.Student] || g.Passed != (g.Error == "") {
 			t.Errorf("%s: got passed = %v and the error %q", g.Student, g.Passed, g.Error)
+		}
+	}
+}
+
+// anasDirs are the names of one student's directory, in a class and in a download.
+var anasDirs = []string{"ana/", "ana_1_assignsubmission_file/"}
+
+func TestUnreadableWorkBesideAPass(t *testing.T) {
+	l, work, _ := quickExercise()
+	other := must(lesson.Find("3"))
+	for cause, sent := range map[string]files{
+		"cannot unpack":     {"hw3.tgz": "?"},
+		"no exercise found": {"hw3/answers.yaml": ""},
+		"the file is empty": {"hw3/lesson.json": ""},
+		"same directory":    {"hw1/lesson (1).json": solved(other)[lesson.StateFile]},
+	} {
+		for _, dir := range anasDirs {
+			all := markAt(t, work.named("hw1/").and(sent).named(dir).write(t), 1, l)
+			missing := lesson.OnlyExercise(all, other)
+			for _, rows := range [][]lesson.Summary{all, missing, slices.Concat(all, missing)} {
+				var xml strings.Builder
+				must(0, lesson.JUnit(&xml, rows))
+				report := fmt.Sprint(lesson.Class(rows))
+				for _, output := range []string{report, xml.String(), fmt.Sprint(sheet(rows))} {
+					if !strings.Contains(output, cause) || strings.Contains(output, "no submission") {
+						t.Errorf("%s: want the cause %q in %s", dir, cause, output)
+					}
+				}
+				if status := lesson.Status(rows); status != sim.StatusInvalid || strings.Contains(report, "ana, ") {
+					t.Errorf("%s: got the status %d, want 2 and no remark on an exercise in %s", dir, status, report)
+				}
+			}
+		}
+	}
+}
+
+func TestOtherScenariosInAnExerciseAreNamed(t *testing.T) {
+	l, work, _ := quickExercise()
+	for _, dir := range anasDirs {
+		all := mark(t, work.and(files{"homework.yaml": "?"}).named(dir).write(t), l)
+		for _, rows := range [][]lesson.Summary{all, lesson.OnlyExercise(all, must(lesson.Find("3")))} {
+			if got := sheet(rows)[0]["notes"]; got != "other files were not graded: homework.yaml" {
+				t.Errorf("%s: got the notes %q", dir, got)
+			}
+		}
+	}
+}
+
+func TestNotesOnCopies(t *testing.T) {
+	l, passes, fails := quickExercise()
+	state := lesson.NewWork(l, time.Time{}).State
+	state.SolutionUsed = true
+	opened := fails.and(files{lesson.StateFile: string(must(json.Marshal(state)))})
+	copies := fails.named("a/").and(opened.named("b/")).and(passes.named("c/"))
+	for _, dir := range anasDirs {
+		all := markAt(t, copies.named(dir).write(t), 1, l)
+		for _, line := range sheet(slices.Concat(all, lesson.OnlyExercise(all, l))) {
+			want := "not counted"
+			if line["passed"] == "true" {
+				want = "highest score of several submissions; the solution was shown in another submission"
+			}
+			if !strings.HasPrefix(line["notes"], want) {
+				t.Errorf("%s: got the notes %q, want %q", line["folder"], line["notes"], want)
+			}
+		}
+		if report := printed(all); strings.Contains(report, "--students-at") {
+			t.Errorf("the report advises an option that was given:\n%s", report)
 		}
 	}
 }

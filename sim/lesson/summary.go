@@ -52,13 +52,17 @@ type Summary struct {
 	byCopy     bool     // a teacher's own exercise was graded by the student's copy
 	inDownload bool     // a platform has named the student
 	absent     bool     // the student has handed in only other exercises
-	unread     []string // why some of the files that the student has sent could not be read
+	unread     []string // the notes on files that were not graded, which can belong to any exercise
+	unreadable []string // why other work of the student, whose exercise is not known, could not be graded
 	place      string   // for a folder in a zip: the path by which its student is named
 	content    [32]byte // the hash of the progress and the files
 	top        string   // outside of downloads: the path that the teacher has named
 	owner      string   // outside of downloads: the student's directory, or the file if none is around it
 	isSaved    bool     // the work is in a file of the workbench
 	typedName  string   // the name in that file
+
+	isLevelGiven   bool // the teacher has named the students' level
+	solutionInCopy bool // the solution was shown in a copy that does not count
 }
 
 // Summarize returns the summary of a student's folder and its grade. If err is not nil, the summary
@@ -207,9 +211,14 @@ func JUnit(w io.Writer, grades []Summary) error {
 			suite.AddTestcase(junit.Testcase{Name: "can be graded", Classname: class, Time: "0.000",
 				Error: &junit.Result{Message: "not graded", Type: "input", Data: text.Clean(g.Error)}})
 		}
+		causes := text.Clean(strings.Join(g.unreadable, "\n"))
+		if causes != "" && !g.absent {
+			suite.AddTestcase(junit.Testcase{Name: "other work can be graded", Classname: "exercise-0", Time: "0.000",
+				Error: &junit.Result{Message: "not graded", Type: "input", Data: causes}})
+		}
 		if g.absent {
 			suite.AddTestcase(junit.Testcase{Name: "is handed in", Classname: class, Time: "0.000",
-				Failure: &junit.Result{Message: g.noWork(), Type: "input"}})
+				Failure: &junit.Result{Message: g.noWork(), Type: "input", Data: causes}})
 		}
 		for _, q := range g.Unanswered {
 			suite.AddTestcase(junit.Testcase{Name: q, Classname: class + ".question", Time: "0.000",

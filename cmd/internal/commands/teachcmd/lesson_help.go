@@ -52,14 +52,17 @@ How "report" handles unusual submissions:
 In a Moodle or Canvas download:
   - Each student who submitted has one row. Students with the same name are
     told apart by their numbers.
+  - Unreadable work beside graded work gets a remark, and exit status 2.
 
 In a download, or with --students-at:
   - A file with another student's name in it counts, and that name is shown.
   - An exact copy of a classmate's checked work counts, with a remark for
     both students. A modified copy is not detected.
 
---csv writes one row per student and exercise. With --exercise, every student
-has a row for each selected exercise, with 0 points if it was not submitted.
+--csv writes one row per student and exercise in a download. Elsewhere, each
+copy of an exercise and each unreadable submission has a row, and "notes" says
+which copy counts. If --exercise selects exercises, every student has one row
+for each of them, with 0 points if it was not submitted.
 The columns are:
   student, student_id  the name and, in a download, the platform's number
   exercise, title      what was submitted; exercise is 0 if unknown
