@@ -55,7 +55,7 @@ var teaching = map[string]struct {
 	"p-shrink": {15,
 		"Remove Washington and then Moscow, and let each removal commit. Crash both and Kyiv. Veto at London, and keep going.",
 		"Students crash three nodes first. The first removal then needs three of four members, so it cannot be committed."},
-	"p-undo": {15,
+	"p-undo": {20,
 		"Remove Washington, and deliver that entry only to Paris. Cut London and Paris off, and elect Kyiv. " +
 			"Reconnect both, and keep going.",
 		"Students let London put the removal into three logs. That is a majority of the four members, so no later leader lacks it."},
