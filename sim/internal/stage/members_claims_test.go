@@ -33,7 +33,7 @@ var memberClaims = []claim{
 		adds := m.has("addition")
 		return m.commitsAny(func(index int) bool { return countsAt(index) == adds && countsAt(index-1) != adds })
 	}},
-	{`@ steps down: its own removal is committed. A node that does not count itself starts no elections.`, func(m *moment) bool {
+	{`@ steps down: its own removal is committed. It is no longer a member, so it starts no elections.`, func(m *moment) bool {
 		isRemoved := !slices.Contains(membersIn(m.is().log[:m.is().commit]), m.subject)
 		return m.was().role == "leader" && m.is().role == "follower" && isRemoved
 	}},
@@ -46,10 +46,10 @@ var memberClaims = []claim{
 			return l.Type == raft.LogConfiguration && !slices.Contains(membersIn([]raft.Log{l}), m.who[0])
 		})
 	}},
-	{`@ is not a voter in its copy of the configuration.`, func(m *moment) bool {
+	{`@ is not a voter in its copy of the configuration. hashicorp/raft checks this, unlike the Raft thesis \(§4.1\).`, func(m *moment) bool {
 		return !m.was().counts(m.who[0]) && !m.grants() && reflect.DeepEqual(m.was(), m.is())
 	}},
-	{`hashicorp/raft ignores the term of such a request, so @ stays in term #.`, func(m *moment) bool {
+	{`@ ignores the request's term, and stays in term #.`, func(m *moment) bool {
 		asker := capitalsIn(m.frame.Head)[1]
 		return !m.is().counts(asker) && m.who[0] == m.subject && m.is().term == m.n[0] && m.n[0] < m.now[asker].term
 	}},
