@@ -46,7 +46,7 @@ var memberClaims = []claim{
 			return l.Type == raft.LogConfiguration && !slices.Contains(membersIn([]raft.Log{l}), m.who[0])
 		})
 	}},
-	{`@ is not a voter in its copy of the configuration. hashicorp/raft checks this, unlike the Raft thesis \(§4.1\).`, func(m *moment) bool {
+	{`@ is not a voter in its copy of the configuration. This check is hashicorp/raft's own.`, func(m *moment) bool {
 		return !m.was().counts(m.who[0]) && !m.grants() && reflect.DeepEqual(m.was(), m.is())
 	}},
 	{`@ ignores the request's term, and stays in term #.`, func(m *moment) bool {
