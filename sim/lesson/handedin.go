@@ -308,8 +308,9 @@ func noExerciseIn(names string) error {
 	if names == "" {
 		return errors.New("no file was handed in")
 	}
-	return fmt.Errorf("no exercise found in %s. Ask the student for the whole directory, including %s, "+
-		"or for the file from “Save for your teacher”", names, StateFile)
+	return fmt.Errorf("no exercise found in %s. A zip file is opened only if its name ends in .zip. "+
+		"Ask the student for the whole directory, including %s, or for the file from “Save for your teacher”",
+		names, StateFile)
 }
 
 // namesOf lists the names of some files, or the first of them.

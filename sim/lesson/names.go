@@ -127,8 +127,7 @@ func NameStudents(all []Summary, paths []string) {
 		dir := l.studentsDir(w)
 		w.Student, w.owner = filepath.Base(dir), unpacked(dir)
 		if l.isGuess(w, dir) {
-			const remark = "check whose work %s is: the student's name was taken from its path. If it is wrong, %s"
-			w.note(fmt.Sprintf(remark, w.Folder, askForLevel))
+			w.noteGuessedName()
 		}
 	}
 }

@@ -49,12 +49,16 @@ func (r roster) ownerOf(top, file string) string {
 	}
 	for _, name := range levels {
 		dir = filepath.Join(dir, name)
-		isWeek := namedForWork.MatchString(name) && !likeLogin.MatchString(name)
-		if !r.holdsStudents[dir] && !isWeek {
+		if !r.holdsStudents[dir] && !isOnlyForWork(name) {
 			break
 		}
 	}
 	return dir
+}
+
+// isOnlyForWork reports whether a name is one such as lesson-1 or week2, which cannot be a login.
+func isOnlyForWork(name string) bool {
+	return namedForWork.MatchString(name) && !likeLogin.MatchString(name)
 }
 
 // nameOwners names the student of each summary, and adds the remarks that depend on it.
@@ -78,6 +82,9 @@ func (k *marker) nameOwners(paths []string) {
 	joinPuzzles(k.all)
 	k.reportStrays(r)
 	k.noteMerges()
+	if k.StudentsAt == 0 {
+		k.notePossibleSections(r)
+	}
 	noteCopies(k.all)
 	if k.StudentsAt > 0 { // otherwise a student's own copy could be taken for a classmate's
 		noteSameWork(k.all)
@@ -96,6 +103,10 @@ func (k *marker) nameOwner(g *Summary) {
 		g.noteOtherName(name)
 		if len(levelsBelow(g.top, g.Folder)) < k.StudentsAt {
 			g.note(fmt.Sprintf("check whose work %s is: it is above the level that --students-at names", g.Folder))
+		} else if name == g.ID || isOnlyForWork(name) {
+			const remark = "check whose work %s is: the directory at the level of --students-at is %s. " +
+				"If that is not the student's directory, move theirs to this level"
+			g.note(fmt.Sprintf(remark, g.Folder, name))
 		}
 	case !g.isSaved: // NameStudents has named it
 	case k.isSavedByOwner(g):
@@ -151,11 +162,10 @@ func (k *marker) rowsOf(owner string) (rows []*Summary) {
 
 // noteMerges adds a remark to the work of each student who could be several students.
 func (k *marker) noteMerges() {
-	isExercise, byStudent := map[string]bool{}, map[string][]*Summary{}
+	isExercise, byStudent := k.exercisePaths(), map[string][]*Summary{}
 	for i := range k.all {
 		g := &k.all[i]
 		if isLooseFile := g.isSaved && g.isOwnOwner(); g.ID != "" && !isLooseFile { // Class compares loose files
-			isExercise[unpacked(g.Folder)] = true
 			byStudent[g.Student] = append(byStudent[g.Student], g)
 		}
 	}
@@ -171,8 +181,45 @@ func (k *marker) noteMerges() {
 		const remark = "this row combines %s. If these are different students, %s"
 		for _, g := range rows {
 			g.note(fmt.Sprintf(remark, text.Join(examples, "and"), advice))
+			g.isNameInDoubt = true
 		}
 	}
+}
+
+// notePossibleSections adds a remark to each row that could be named after a section, if other rows have shown
+// that the level of the students' directories is uncertain.
+func (k *marker) notePossibleSections(r roster) {
+	if !slices.ContainsFunc(k.all, func(g Summary) bool { return g.isNameInDoubt }) {
+		return
+	}
+	isExercise := k.exercisePaths()
+	for i := range k.all {
+		g := &k.all[i]
+		if g.ID == "" || g.isSaved || g.isNameInDoubt {
+			continue
+		}
+		inner := g.innermostName(isExercise)
+		hasOtherName := childTowards(g.owner, inner) != "" && filepath.Base(inner) != g.Student
+		if hasOtherName || r.holdsStudents[g.owner] {
+			g.noteGuessedName()
+		}
+	}
+}
+
+func (g *Summary) noteGuessedName() {
+	const remark = "check whose work %s is: the student's name was taken from its path. If it is wrong, %s"
+	g.note(fmt.Sprintf(remark, g.Folder, askForLevel))
+	g.isNameInDoubt = true
+}
+
+func (k *marker) exercisePaths() map[string]bool {
+	isExercise := map[string]bool{}
+	for _, g := range k.all {
+		if g.ID != "" {
+			isExercise[unpacked(g.Folder)] = true
+		}
+	}
+	return isExercise
 }
 
 // possibleStudents returns the path of one piece of work for each directory that could be a different student's.

@@ -107,7 +107,7 @@ func namesIn(file string) (names []string) {
 	}
 	defer func() { _ = archive.Close() }() // it was only read
 	for _, f := range archive.File {
-		top, _, _ := strings.Cut(nameInZip(f.Name), "/")
+		top, _, _ := strings.Cut(nameInZip(f), "/")
 		names = append(names, top)
 	}
 	return names

@@ -47,16 +47,20 @@ func (k *marker) reportStrays(r roster) {
 	}
 	for _, owner := range slices.Sorted(maps.Keys(byOwner)) {
 		strays, rows := byOwner[owner], k.rowsOf(owner)
-		names := pathsBelow(owner, strays)
+		names, emptyDirs := pathsBelow(owner, strays)
 		if rows == nil {
 			k.reportNoWork(owner, strays[0], names)
 		}
+		var remarks []string
+		if names != nil {
+			remarks = append(remarks, otherFilesRemark(names))
+		}
+		if emptyDirs != nil {
+			remarks = append(remarks, "no work found in "+shortList(emptyDirs, mostStraysNamed))
+		}
 		for _, g := range rows {
-			if names != nil {
-				remark := otherFilesRemark(names)
-				g.unread = append(g.unread, remark)
-				g.note(remark)
-			}
+			g.unread = append(g.unread, remarks...)
+			g.note(remarks...)
 		}
 	}
 }
@@ -77,16 +81,19 @@ func (k *marker) reportNoWork(owner string, first stray, names []string) {
 	g.Student = k.nameOfUngraded(g, where == first.path && first.isFile())
 }
 
-// pathsBelow returns the paths of the visible files among some strays, as seen from their student's directory.
-func pathsBelow(owner string, strays []stray) (names []string) {
+// pathsBelow returns the paths of the visible strays, as seen from their student's directory.
+func pathsBelow(owner string, strays []stray) (names, emptyDirs []string) {
 	for _, s := range strays {
 		levels := levelsBelow(owner, s.path)
 		if levels == nil {
 			levels = []string{path.Base(s.path)}
 		}
+		if !s.isFile() && !isHiddenName(levels[0]) {
+			emptyDirs = append(emptyDirs, filepath.Join(levels...))
+		}
 		if s.isFile() && !s.isHidden {
 			names = append(names, filepath.Join(levels...))
 		}
 	}
-	return names
+	return names, emptyDirs
 }

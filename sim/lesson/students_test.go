@@ -1,6 +1,7 @@
 package lesson_test
 
 import (
+	"archive/zip"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -220,6 +221,13 @@ func TestUnusualHandIns(t *testing.T) {
 		"a section":         {in("a/ana").and(other.named("a/ben/")), 0, "a", 1, "--students-at"},
 		"namesakes":         {in("a/ana").and(other.named("b/ana/")), 2, "ana", 1, "combines"},
 		"above the level":   {in("a/ana", "ben"), 2, "ana ben", 0, "above the level"},
+		"work at the level": {in("a/ana", "ben/lesson-1"), 2, "ana lesson-1", 0, filepath.Join("ben", "lesson-1")},
+		"a login at it":     {in("a/hw12"), 2, "hw12", 0, ""},
+		"beside classmates": {in("a/ana", "a/ben", "a/hw2"), 0, "a ana ben", 0, "hw2 is: "},
+		"beside a merge":    {in("a/ana", "a/hw12", "b/cy"), 0, "a b", 0, "cy is: "},
+		"beside a section":  {in("a/ana", "a/ben", "b/cy"), 0, "ana b ben", 0, "cy is: "},
+		"no extension":      {ana.and(files{"kim": work.zipped()}), 1, "ana kim", 2, "ends in .zip"},
+		"empty beside work": {in("a/ana").and(files{"a/kim/.DS_Store": ""}), 0, "a", 0, "no work found in kim"},
 		"a deep zip":        {files{"jon/sent/work.zip": in("lesson-1").zipped()}.and(ana), 0, "ana jon", 0, ""},
 		"a login's zip":     {files{"hw12.zip": in("lesson-1").zipped()}.and(ana), 0, "ana hw12", 0, ""},
 		"a hidden student":  {in("ana", ".ben"), 0, "ana", 2, "hidden"},
@@ -245,6 +253,30 @@ func TestUnusualHandIns(t *testing.T) {
 			if studentsOf(all) != c.students || lesson.Status(all) != c.status || !saysIt {
 				t.Errorf("%s in %s: got %q and the status %d in %s", name, top, studentsOf(all), lesson.Status(all), report)
 			}
+		}
+	}
+}
+
+func TestBackslashesInZips(t *testing.T) {
+	if filepath.Separator != '/' {
+		t.Skip("names cannot contain backslashes on this system")
+	}
+	l, work, _ := quickExercise()
+	const dos, unix = 0, 3 << 8
+	for _, c := range []struct {
+		creator   uint16
+		dir, want string
+	}{{unix, `UNI\ab1/`, `UNI\ab1`}, {unix, `ana\hw1\`, "ana"}, {dos, `ana\hw1\`, "ana"}, {dos, `ana\hw1/`, "ana"}} {
+		var content strings.Builder
+		w := zip.NewWriter(&content)
+		for name, text := range work {
+			f := must(w.CreateHeader(&zip.FileHeader{Name: c.dir + name, CreatorVersion: c.creator}))
+			must(f.Write([]byte(text)))
+		}
+		must(0, w.Close())
+		all := markAt(t, files{"a.zip": content.String()}.write(t), 2, l)
+		if studentsOf(all) != c.want || lesson.Status(all) != 0 {
+			t.Errorf("%+v: got %s", c, printed(all))
 		}
 	}
 }
@@ -317,6 +349,11 @@ func TestOtherScenariosInAnExerciseAreNamed(t *testing.T) {
 		for _, rows := range [][]lesson.Summary{all, lesson.OnlyExercise(all, must(lesson.Find("3")))} {
 			if got := sheet(rows)[0]["notes"]; got != "other files were not graded: homework.yaml" {
 				t.Errorf("%s: got the notes %q", dir, got)
+			}
+			var xml strings.Builder
+			must(0, lesson.JUnit(&xml, rows))
+			if !strings.Contains(xml.String(), "homework.yaml") {
+				t.Errorf("%s: the remark is missing from %s", dir, &xml)
 			}
 		}
 	}

@@ -61,6 +61,7 @@ type Summary struct {
 	isSaved    bool     // the work is in a file of the workbench
 	typedName  string   // the name in that file
 
+	isNameInDoubt  bool // a remark asks the teacher whose work it is
 	isLevelGiven   bool // the teacher has named the students' level
 	solutionInCopy bool // the solution was shown in a copy that does not count
 }
@@ -206,6 +207,9 @@ func JUnit(w io.Writer, grades []Summary) error {
 		suite.AddProperty("points", fmt.Sprintf("%d of %d", g.Points, g.Of))
 		suite.AddProperty("solution_used", fmt.Sprint(g.SolutionUsed))
 		suite.AddProperty("hints", fmt.Sprint(g.Hints))
+		if len(g.Notes) > 0 {
+			suite.AddProperty("notes", text.Clean(strings.Join(g.Notes, "; ")))
+		}
 		class := "exercise-" + g.column()
 		if g.Error != "" {
 			suite.AddTestcase(junit.Testcase{Name: "can be graded", Classname: class, Time: "0.000",

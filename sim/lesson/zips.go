@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -155,7 +156,7 @@ func (b *budget) list(of entry, content io.ReaderAt, size int64) ([]entry, error
 	b.files -= len(archive.File)
 	all := []entry{{path: of.path}}
 	for _, f := range archive.File {
-		e := entry{path: of.path + path.Clean("/"+nameInZip(f.Name)), depth: of.depth + 1}
+		e := entry{path: of.path + path.Clean("/"+nameInZip(f)), depth: of.depth + 1}
 		const encrypted = 1
 		parts := strings.Split(e.path[len(of.path):], "/") // the first is empty
 		e.isHidden = of.isHidden || slices.ContainsFunc(parts, isHiddenName)
@@ -181,11 +182,16 @@ func (b *budget) list(of entry, content io.ReaderAt, size int64) ([]entry, error
 
 // nameInZip returns a name as it was meant. Windows writes backslashes and the code page of DOS, and
 // macOS writes accents apart from their letters.
-func nameInZip(name string) string {
+func nameInZip(f *zip.File) string {
+	name := f.Name
 	if !utf8.ValidString(name) {
 		name, _ = charmap.CodePage850.NewDecoder().String(name) // every byte has a letter
 	}
-	return norm.NFC.String(strings.ReplaceAll(name, `\`, "/"))
+	const unix = 3 // where a backslash can be part of a name, as in the login UNI\ab1
+	if usesSlashes := f.CreatorVersion>>8 == unix && strings.Contains(name, "/"); !usesSlashes {
+		name = strings.ReplaceAll(name, `\`, "/")
+	}
+	return norm.NFC.String(filepath.ToSlash(name))
 }
 
 // isLitter reports whether a file or folder is one that systems leave behind.
