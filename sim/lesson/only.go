@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/scenarios/lessons"
+	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // OnlyExercise returns one summary for each student: her best work in one exercise. A student without
@@ -15,6 +16,7 @@ func OnlyExercise(all []Summary, l *lessons.Lesson) []Summary {
 	var rows []Summary
 	places := map[student]int{}
 	unread, unreadable := map[student][]string{}, map[student][]string{}
+	copies := map[student][]string{}
 	for _, g := range all {
 		who := student{g.Student, g.StudentID}
 		isOther := g.ID != "" && g.ID != l.ID
@@ -30,6 +32,8 @@ func OnlyExercise(all []Summary, l *lessons.Lesson) []Summary {
 		}
 		if isOther {
 			g = g.withoutWorkIn(l)
+		} else if g.ID != "" {
+			copies[who] = append(copies[who], g.Folder)
 		}
 		unread[who] = append(unread[who], g.unread...)
 		at, known := places[who]
@@ -53,12 +57,21 @@ func OnlyExercise(all []Summary, l *lessons.Lesson) []Summary {
 		g := &rows[at]
 		g.unread = unread[who]
 		g.note(g.unread...)
+		g.noteUncounted(copies[who])
 		if g.absent {
 			g.unreadable = slices.Concat(g.unreadable, unreadable[who])
 			g.Reason = g.noWork()
 		}
 	}
 	return rows
+}
+
+// noteUncounted names the copies that lose their rows to this one, because they may be other students' work.
+func (g *Summary) noteUncounted(copies []string) {
+	others := slices.DeleteFunc(copies, func(folder string) bool { return folder == g.Folder })
+	if len(others) > 0 {
+		g.note("other submissions were not counted: " + text.Join(others, "and"))
+	}
 }
 
 // OnlyExercises is like [OnlyExercise] for a set: each student has a summary for each exercise, one after the other.

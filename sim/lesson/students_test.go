@@ -381,3 +381,15 @@ func TestNotesOnCopies(t *testing.T) {
 		}
 	}
 }
+
+func TestOneExerciseNamesTheCopiesThatItDrops(t *testing.T) {
+	l, passes, fails := quickExercise()
+	copies := fails.named("early/").and(passes.named("final/")).and(fails.named("late/"))
+	all := markAt(t, copies.named("ana/").write(t), 1, l)
+	notes := sheet(lesson.OnlyExercise(all, l))[0]["notes"]
+	for dir, want := range map[string]bool{"early": true, "final": false, "late": true} {
+		if isNamed := strings.Contains(notes, filepath.Join("ana", dir)); isNamed != want {
+			t.Errorf("%s is named: %t, want %t, in the notes %q", dir, isNamed, want, notes)
+		}
+	}
+}

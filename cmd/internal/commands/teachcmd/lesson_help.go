@@ -61,8 +61,8 @@ In a download, or with --students-at:
 
 --csv writes one row per student and exercise in a download. Elsewhere, each
 copy of an exercise and each unreadable submission has a row, and "notes" says
-which copy counts. If --exercise selects exercises, every student has one row
-for each of them, with 0 points if it was not submitted.
+which copy counts. If --exercise selects exercises, every student with
+readable work has one row for each, with 0 points if it was not submitted.
 The columns are:
   student, student_id  the name and, in a download, the platform's number
   exercise, title      what was submitted; exercise is 0 if unknown
