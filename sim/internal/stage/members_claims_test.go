@@ -41,6 +41,9 @@ var memberClaims = []claim{
 		return slices.Equal(m.is().members, m.who) && !slices.Equal(m.was().members, m.who)
 	}},
 	{`The leader's own copy does not count.`, func(m *moment) bool { return !m.is().counts(m.subject) }},
+	{`It does not count itself, so hashicorp/raft gives it no election timer.`, func(m *moment) bool {
+		return !m.is().counts(m.subject) && !slices.Contains(m.frame.Nodes[m.subject].Presses, "timeout")
+	}},
 	{`The request was sent before @'s removal, so the response commits nothing.`, func(m *moment) bool {
 		return m.is().commit == m.was().commit && slices.ContainsFunc(m.is().log, func(l raft.Log) bool {
 			return l.Type == raft.LogConfiguration && !slices.Contains(membersIn([]raft.Log{l}), m.who[0])
