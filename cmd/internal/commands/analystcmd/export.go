@@ -29,12 +29,13 @@ The output file's extension selects the format:
   .xlsx, .csv        a spreadsheet that "parley import" can read
 
 By default, the output includes every party's red lines and needs. A
-spreadsheet has only the capitals that vote, and Parley names any others whose
-limits it leaves out.
+spreadsheet has only the capitals that vote, and Parley names any others
+whose limits it leaves out.
 
 With --for, the output includes only what was said and proposed, plus that
-party's own red lines and needs. Parley then lists the free text, rows and other
-parties' statements that the copy discloses, so that you can review them.
+party's own red lines and needs. Parley then lists the free text, rows and
+other parties' statements that the copy discloses, so that you can review
+them.
 
 Exit status:
   0  the file was written

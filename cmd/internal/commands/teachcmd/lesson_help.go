@@ -60,8 +60,8 @@ In a download, or with --students-at:
     both students. A modified copy is not detected.
 
 --csv writes one row per student and exercise in a download. Elsewhere, each
-copy of an exercise and each unreadable submission has a row, and "notes" says
-which copy counts. If --exercise selects exercises, every student with
+copy of an exercise and each unreadable submission has a row, and "notes"
+says which copy counts. If --exercise selects exercises, every student with
 readable work has one row for each, with 0 points if it was not submitted.
 The columns are:
   student, student_id  the name and, in a download, the platform's number
