@@ -18,6 +18,7 @@ var directWrites = map[string]string{
 	"commands/playcmd/play_watch.go os.WriteFile":       "the folder is temporary",
 	"commands/scenariocmd/sweep_results.go os.OpenFile": "--resume appends to the results of the same sweep",
 	"launch/founding.go identity.WriteFile":             "the file is new or claimed",
+	"launch/log_level.go os.WriteFile":                  "the file is the node's own, and a damaged one gives the default",
 	"notes/notes.go os.OpenFile":                        "it appends",
 	"notes/read.go os.OpenFile":                         "it appends",
 }
