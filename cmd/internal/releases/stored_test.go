@@ -49,6 +49,7 @@ func testStoredData(t *testing.T, release, present version) {
 		})
 	}
 	kind("data folders and backup", testConference)
+	kind("data folders and backup with a replacement", testStoredReplacement)
 	kind("class", testClass)
 	kind("puzzle progress", testPuzzles)
 	kind("puzzle progress of several students", testSharedPuzzles)
@@ -76,6 +77,31 @@ func testStoredData(t *testing.T, release, present version) {
 func testConference(t *testing.T, old, now user) {
 	in := old.up("talks", "talks.yaml")
 	negotiate(in)
+	checkReopened(t, old, now, in)
+}
+
+// testStoredReplacement stores one replacement in a snapshot, and an open one in the log after it.
+func testStoredReplacement(t *testing.T, old, now user) {
+	if !strings.Contains(old.do("propose --help"), "--replaces") {
+		t.Skip("this release cannot replace an agreement")
+	}
+	in := old.up("talks", "talks.yaml")
+	in("propose truce --as kyiv")
+	in("consent truce --as moscow")
+	in("propose peace --replaces truce --set force=un --as kyiv")
+	in("consent peace --as moscow")
+	for _, id := range capitals {
+		in("snapshot --as " + id)
+	}
+	in("propose treaty --replaces peace --set force=none --as moscow")
+	if plans := in("plans --json"); !strings.Contains(plans, `"replaced_by"`) {
+		t.Fatalf("the release has replaced no agreement:\n%s", plans)
+	}
+	checkReopened(t, old, now, in)
+}
+
+// checkReopened stops a release's cluster. Its folders and its backup must give the same record and plans today.
+func checkReopened(t *testing.T, old, now user, in func(string, ...string) string) {
 	record, plans := in("record --json"), in("plans --json")
 	in("backup -o talks.backup")
 	old.do("down --data talks")
