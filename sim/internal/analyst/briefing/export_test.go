@@ -1,3 +1,0 @@
-package briefing
-
-var PlayScriptFirst = playScriptFirst
