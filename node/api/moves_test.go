@@ -7,13 +7,13 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/internal/undertest"
 	"github.com/parley-sim/parley/node/terms"
 )
 
-const testTime = 30 * time.Second // the time limit for the requests of a test
+const testTime = undertest.Patience // the time limit for the requests of a test
 
 func TestOutcomes(t *testing.T) {
 	f := newFake(t, "kyiv")

@@ -15,6 +15,7 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/internal/undertest"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -72,7 +73,7 @@ func BenchmarkLeaderCrash(b *testing.B) {
 		}
 	}()
 	submit := func(i int) {
-		ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+		ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
 		defer cancel()
 		for {
 			r, err := hosts[i].Node().Submit(ctx, terms.Move{Verb: terms.VerbSay, Time: benchStart, Text: "Is anybody there?"})
@@ -80,7 +81,7 @@ func BenchmarkLeaderCrash(b *testing.B) {
 				return
 			}
 			if ctx.Err() != nil {
-				b.Fatalf("after a minute, Submit returned %+v, %v, want the move recorded", r, err)
+				b.Fatalf("Submit returned %+v, %v, want the move recorded", r, err)
 			}
 			time.Sleep(5 * time.Millisecond)
 		}

@@ -16,11 +16,13 @@ import (
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/internal/undertest"
 	"github.com/parley-sim/parley/node/terms"
 )
 
-func minutes(t *testing.T, n time.Duration) context.Context {
-	ctx, cancel := context.WithTimeout(t.Context(), n*time.Minute)
+// patiently returns a context that only guards against a hang.
+func patiently(t *testing.T) context.Context {
+	ctx, cancel := context.WithTimeout(t.Context(), undertest.Patience)
 	t.Cleanup(cancel)
 	return ctx
 }
@@ -39,7 +41,7 @@ func clientOf(t *testing.T, keys *host.Config, at ...*host.Config) *api.Client {
 
 func makeMove(t *testing.T, c *api.Client, m terms.Move) api.MoveAnswer {
 	t.Helper()
-	a, err := c.SubmitUntilKnown(minutes(t, 1), m)
+	a, err := c.SubmitUntilKnown(patiently(t), m)
 	if err != nil || a.Outcome != node.Recorded {
 		t.Fatalf("the move %+v: got %+v, %v, want it recorded", m, a, err)
 	}
@@ -53,7 +55,7 @@ func TestExpelledCapitalIsShutOut(t *testing.T) {
 	kyiv, london, moscow := configs[0], configs[1], configs[2]
 	say(t, client(t, london), "before")
 	var problem *api.Problem
-	for event, err := range clientOf(t, kyiv, london).Follow(minutes(t, 2), 0) {
+	for event, err := range clientOf(t, kyiv, london).Follow(patiently(t), 0) {
 		switch {
 		case err != nil && (!errors.As(err, &problem) || problem.Status != http.StatusForbidden):
 			t.Fatalf("the stream of the expelled capital ends with %v, want 403", err)
@@ -67,15 +69,15 @@ func TestExpelledCapitalIsShutOut(t *testing.T) {
 	}
 	for _, at := range []*host.Config{london, moscow} {
 		c := clientOf(t, kyiv, at)
-		_, read := c.Record(minutes(t, 1), 1, 0, node.Linearizable)
-		_, chair := c.MakeLeader(minutes(t, 1), "moscow")
+		_, read := c.Record(patiently(t), 1, 0, node.Linearizable)
+		_, chair := c.MakeLeader(patiently(t), "moscow")
 		for _, err := range []error{read, chair} {
 			if !errors.As(err, &problem) || problem.Code != api.CodeClientExpelled {
 				t.Errorf("%s answers the expelled capital with %v, want %s", at.Capital, err, api.CodeClientExpelled)
 			}
 		}
 	}
-	if _, err := client(t, kyiv).Record(minutes(t, 1), 1, 0, node.Local); err != nil {
+	if _, err := client(t, kyiv).Record(patiently(t), 1, 0, node.Local); err != nil {
 		t.Errorf("the expelled capital cannot read its own record: %v", err)
 	}
 	// The first capital in the conference's folder is the expelled one.
@@ -84,16 +86,16 @@ func TestExpelledCapitalIsShutOut(t *testing.T) {
 	all, err := conference.Client()
 	must(t, err)
 	defer all.Close()
-	if _, err := all.Interfaces(all.Peers...).State(minutes(t, 1), node.Linearizable); err != nil {
+	if _, err := all.Interfaces(all.Peers...).State(patiently(t), node.Linearizable); err != nil {
 		t.Errorf("the client of the whole conference cannot read: %v", err)
 	}
-	if _, err := all.MakeLeader(minutes(t, 1), "moscow"); err != nil {
+	if _, err := all.MakeLeader(patiently(t), "moscow"); err != nil {
 		t.Errorf("the client of the whole conference cannot move the leadership: %v", err)
 	}
 	own, err := kyiv.Client()
 	must(t, err)
 	defer own.Close()
-	if x := own.Machines(minutes(t, 1), own.Peers[1:2])[0]; !x.Hangs && (x.State != host.Unknown || !x.Refuses) {
+	if x := own.Machines(patiently(t), own.Peers[1:2])[0]; !x.Hangs && (x.State != host.Unknown || !x.Refuses) {
 		t.Errorf("a capital that runs, as the expelled one sees it: %+v", x)
 	}
 }
@@ -106,7 +108,7 @@ func TestStreamEndsWithItsAuthority(t *testing.T) {
 	stolen, err := kyiv.Client()
 	must(t, err)
 	defer stolen.Close()
-	request, err := http.NewRequestWithContext(minutes(t, 1), http.MethodGet, "https://"+london.API.Address()+"/v1/events", nil)
+	request, err := http.NewRequestWithContext(patiently(t), http.MethodGet, "https://"+london.API.Address()+"/v1/events", nil)
 	must(t, err)
 	stream, err := stolen.HTTP.Do(request)
 	must(t, err)
@@ -140,7 +142,7 @@ func TestTransferLogsWhoAsked(t *testing.T) {
 	must(t, err)
 	defer moscow.Close()
 	for _, to := range []string{"kyiv", "london"} { // at most one of them leads already
-		_, err := moscow.MakeLeader(minutes(t, 1), to)
+		_, err := moscow.MakeLeader(patiently(t), to)
 		must(t, err)
 	}
 	if logs.FilterField(zap.String("client", "moscow")).FilterFieldKey("to").Len() == 0 {

@@ -11,7 +11,7 @@ import (
 
 func awaitApplied(t *testing.T, configs ...*host.Config) {
 	t.Helper()
-	must(t, host.AwaitApplied(minutes(t, 2), configs...))
+	must(t, host.AwaitApplied(patiently(t), configs...))
 }
 
 // TestAfterTheWaitNoNodeLags lets a random node miss some moves, whether it leads or follows.

@@ -26,6 +26,7 @@ import (
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/internal/undertest"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -61,7 +62,7 @@ func newSetup(t *testing.T) *setup {
 // moves. The parameter "sequence" is the number of moves that the record had before.
 func (s *setup) checkNewMoves(sequence uint64) {
 	s.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
 	defer cancel()
 	for i, c := range s.configs {
 		say(s.t, client(s.t, c), "still here, "+ids[i])
@@ -81,7 +82,7 @@ func (s *setup) checkNewMoves(sequence uint64) {
 // sequence returns the number of moves in the record.
 func (s *setup) sequence() (n uint64) {
 	s.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
 	defer cancel()
 	if _, err := s.hosts[0].Node().Read(ctx, node.Linearizable, func(st *terms.State) { n = st.Sequence() }); err != nil {
 		s.t.Fatal(err)
@@ -104,7 +105,7 @@ func (s *setup) countLogged(from int, part string) (n int) {
 // seconds, it returns 0.
 func (s *setup) awaitLogged(from int, part string) int {
 	s.t.Helper()
-	for end := time.Now().Add(30 * time.Second); time.Now().Before(end); time.Sleep(5 * time.Millisecond) {
+	for end := time.Now().Add(undertest.Patience); time.Now().Before(end); time.Sleep(5 * time.Millisecond) {
 		if n := s.countLogged(from, part); n > 0 {
 			return n
 		}
@@ -152,7 +153,7 @@ func TestWrongCertificates(t *testing.T) {
 			conn, err := tls.Dial("tcp", address, &tls.Config{InsecureSkipVerify: true, Certificates: []tls.Certificate{pair},
 				NextProtos: []string{protocol}})
 			if err == nil {
-				_ = conn.SetDeadline(time.Now().Add(30 * time.Second))
+				_ = conn.SetDeadline(time.Now().Add(undertest.Patience))
 				_, err = conn.Read(make([]byte, 1)) // in TLS 1.3, Dial succeeds; the read returns the refusal
 				_ = conn.Close()
 			}
@@ -187,7 +188,7 @@ func (s *setup) httpClient(from int, capital string) *http.Client {
 	}
 	transport := &http.Transport{TLSClientConfig: id.Client(capital)}
 	s.t.Cleanup(transport.CloseIdleConnections)
-	return &http.Client{Transport: transport, Timeout: 30 * time.Second}
+	return &http.Client{Transport: transport, Timeout: undertest.Patience}
 }
 
 // post sends a POST request to the first capital's interface.
@@ -220,7 +221,7 @@ func TestForgedMoves(t *testing.T) {
 	t.Parallel()
 	s := newSetup(t)
 	before := s.sequence()
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
 	defer cancel()
 	var original terms.Move
 	for _, e := range s.hosts[0].Node().Record() {
@@ -308,7 +309,7 @@ func TestMalformedInput(t *testing.T) {
 					return
 				}
 				_, _ = conn.Write(b) // the capital may close the connection before it has read everything
-				_ = conn.SetReadDeadline(time.Now().Add(30 * time.Second))
+				_ = conn.SetReadDeadline(time.Now().Add(undertest.Patience))
 				_, err = io.Copy(io.Discard, conn)
 				var timeout net.Error
 				if errors.As(err, &timeout) && timeout.Timeout() {

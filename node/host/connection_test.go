@@ -121,7 +121,7 @@ func TestOpenConnectionAcrossAnExpulsion(t *testing.T) {
 	wantServed(t, member())
 	makeMove(t, client(t, moscow), terms.Move{Verb: terms.VerbExpel, Against: "kyiv"})
 	makeMove(t, client(t, london), terms.Move{Verb: terms.VerbExpel, Against: "kyiv"})
-	for ctx := minutes(t, 1); ; { // until the node has applied the expulsion
+	for ctx := patiently(t); ; { // until the node has applied the expulsion
 		if _, err := client(t, london).State(ctx, node.Linearizable); err == nil {
 			break
 		}

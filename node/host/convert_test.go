@@ -13,6 +13,7 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/internal/undertest"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -65,7 +66,7 @@ func TestDataFoldersOfTheFirstReleaseAreConverted(t *testing.T) {
 	for _, c := range configs {
 		hosts = append(hosts, start(t, c))
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), undertest.Patience)
 	defer cancel()
 	for i, h := range hosts {
 		var moves uint64
@@ -100,7 +101,7 @@ func TestDataFoldersOfTheFirstReleaseAreConverted(t *testing.T) {
 func TestASecondConversionBeginsAnotherHistory(t *testing.T) {
 	t.Parallel()
 	configs := firstRelease(t)[:2] // a majority is enough
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), undertest.Patience)
 	defer cancel()
 	var histories [2]string
 	for round := range histories {

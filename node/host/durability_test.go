@@ -18,6 +18,7 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/disk"
+	"github.com/parley-sim/parley/node/internal/undertest"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -98,7 +99,7 @@ func TestPausedLeader(t *testing.T) {
 	// a new leader.
 	sequence := make(chan uint64, 1)
 	go func() {
-		ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
+		ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
 		defer cancel()
 		for ctx.Err() == nil {
 			if state, err := c.clients[paused].State(ctx, node.Linearizable); err == nil {
@@ -309,7 +310,7 @@ func TestFullDisk(t *testing.T) {
 	}
 	checkRead := func(id string) {
 		t.Helper()
-		ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
+		ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
 		defer cancel()
 		if s, err := c.clients[id].State(ctx, node.Local); err != nil || s.Sequence < 2 {
 			t.Errorf("%s has a full disk and returned a state with %d moves (error %v), want at least 2", id, s.Sequence, err)
@@ -324,7 +325,7 @@ func TestFullDisk(t *testing.T) {
 	for i := range 30 { // more than the data file can store without growing
 		c.say(other, fmt.Sprint("one disk is full ", i))
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
 	r, err := c.clients[full].Submit(ctx, terms.Move{Verb: terms.VerbSay, Text: "from the capital with the full disk"})
 	cancel()
 	if err != nil || r.Outcome != node.Recorded {
@@ -385,7 +386,7 @@ func TestClocksDisagree(t *testing.T) {
 	c := newCluster(t, ids)
 	c.start()
 	c.say("kyiv", "on time")
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
 	defer cancel()
 	future := terms.Instant(time.Now().AddDate(10, 0, 0).Unix())
 	r, err := c.clients["london"].SubmitUntilKnown(ctx, terms.Move{Verb: terms.VerbSay, Text: "ahead", Time: future})

@@ -15,6 +15,7 @@ import (
 	"go.uber.org/zap/zaptest/observer"
 
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/internal/undertest"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -101,9 +102,12 @@ func TestOldRecordIsRefusedAfterRestore(t *testing.T) {
 	if all := recorded(old); slices.Contains(all, "new") {
 		t.Errorf("moscow started with its old record, but has the new move: %q", all)
 	}
-	warnings := logs.FilterMessageSnippet("record belongs to another history").All()
-	if len(warnings) == 0 {
-		t.Fatal("moscow did not log that its record belongs to another history")
+	var warnings []observer.LoggedEntry
+	for ctx := patiently(t); len(warnings) == 0; {
+		if !host.Pause(ctx, 10*time.Millisecond) {
+			t.Fatal("moscow did not log that its record belongs to another history")
+		}
+		warnings = logs.FilterMessageSnippet("record belongs to another history").All()
 	}
 	if why := warnings[0].Message; !strings.Contains(why, done.History) || !strings.Contains(why, "rename its data directory") {
 		t.Errorf(`want a warning with the history %s and "rename its data directory", not: %s`, done.History, why)
@@ -158,14 +162,14 @@ func TestRestoredCapitalsWaitForTheLast(t *testing.T) {
 		restore(t, configs[i:i+1], file, host.RestoreOptions{Replace: true})
 	}
 	hosts = startAll(t, configs)
-	timeout := time.After(60 * time.Second)
+	timeout := time.After(undertest.Patience)
 	for _, h := range hosts[:2] {
 		for !strings.Contains(h.Node().NoVoteReason(), "were not: moscow") {
 			select {
 			case <-h.Node().Forked():
 				t.Fatalf("%s found that a majority has another record, and stopped Raft; want it to wait for moscow", h.Node().ID())
 			case <-timeout:
-				t.Fatalf("after a minute, %s does not wait for moscow, but gives this reason not to vote in Raft: %q", h.Node().ID(), h.Node().NoVoteReason())
+				t.Fatalf("%s does not wait for moscow, but gives this reason not to vote in Raft: %q", h.Node().ID(), h.Node().NoVoteReason())
 			case <-time.After(10 * time.Millisecond):
 			}
 		}
@@ -232,9 +236,9 @@ func TestRestoreWithoutOneCapital(t *testing.T) {
 	defer closeHost(t, back)
 	awaitApplied(t, configs...)
 	wantRecorded(t, back, "new")
-	for timeout := time.Now().Add(60 * time.Second); logs.FilterMessageSnippet("is now a Raft voter").Len() == 0; {
+	for timeout := time.Now().Add(undertest.Patience); logs.FilterMessageSnippet("is now a Raft voter").Len() == 0; {
 		if time.Now().After(timeout) {
-			t.Fatalf("after a minute, kyiv has not logged that it votes in Raft; its reason not to vote is %q", back.Node().NoVoteReason())
+			t.Fatalf("kyiv has not logged that it votes in Raft; its reason not to vote is %q", back.Node().NoVoteReason())
 		}
 		say(t, client(t, configs[0]), "it has the record and no vote yet")
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/internal/undertest"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -59,7 +60,7 @@ func start(t *testing.T, c *host.Config) *host.Host {
 // tryStart is host.Start, but waits for a busy port. While another test starts a process, the child
 // holds a copy of each port that was just closed.
 func tryStart(c *host.Config, o host.Options) (*host.Host, error) {
-	for end := time.Now().Add(time.Minute); ; {
+	for end := time.Now().Add(undertest.Patience); ; {
 		if h, err := host.Start(context.Background(), c, o); !errors.Is(err, host.ErrPortInUse) || time.Now().After(end) {
 			return h, err
 		}
@@ -68,7 +69,7 @@ func tryStart(c *host.Config, o host.Options) (*host.Host, error) {
 
 func closeHost(t *testing.T, h *host.Host) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
 	defer cancel()
 	if err := h.Close(ctx); err != nil {
 		t.Error(err)
@@ -91,7 +92,7 @@ func client(t *testing.T, c *host.Config) *api.Client {
 // say records a text as a move of a capital. It retries, because there is no leader at first.
 func say(t *testing.T, c *api.Client, text string) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 60*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
 	defer cancel()
 	for {
 		r, err := c.SubmitUntilKnown(ctx, terms.Move{Verb: terms.VerbSay, Text: text})
@@ -99,7 +100,7 @@ func say(t *testing.T, c *api.Client, text string) {
 			return
 		}
 		if ctx.Err() != nil {
-			t.Fatalf("the move %q was not recorded within a minute: %+v, %v", text, r, err)
+			t.Fatalf("the move %q was not recorded in time: %+v, %v", text, r, err)
 		}
 	}
 }
@@ -122,7 +123,7 @@ func TestAConferenceIsFoundedAndSurvivesARestart(t *testing.T) {
 		hosts = append(hosts, start(t, c))
 	}
 	say(t, client(t, configs[0]), "after the restart")
-	ctx, cancel := context.WithTimeout(context.Background(), 60*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
 	defer cancel()
 	for _, h := range hosts {
 		if _, err := h.Node().Read(ctx, node.Linearizable, func(s *terms.State) {
@@ -203,7 +204,7 @@ func TestDeadlineIsRecorded(t *testing.T) {
 		start(t, c)
 	}
 	c := client(t, configs[0])
-	ctx, cancel := context.WithTimeout(context.Background(), 60*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
 	defer cancel()
 	say(t, c, "we begin")
 	answer, err := c.SubmitUntilKnown(ctx, terms.Move{Verb: terms.VerbPropose, Plan: "brief", Draft: &terms.Draft{Procedure: "brief"}})

@@ -18,6 +18,7 @@ import (
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/internal/undertest"
 )
 
 func TestACertificateThatEndsSoonIsLogged(t *testing.T) {
@@ -118,7 +119,7 @@ func TestFaultWithoutCapitals(t *testing.T) {
 	_, configs := newConference(t)
 	configs[0].Chaos = true
 	h := start(t, configs[0])
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), undertest.Patience)
 	defer cancel()
 	if err := client(t, configs[0]).CauseFault(ctx, api.Fault{Do: api.FaultCut}); err != nil {
 		t.Fatal(err)

@@ -47,7 +47,7 @@ func TestMovesAndReadersOfACapitalThatIsCutOff(t *testing.T) {
 	for name, submit := range map[string]func() (node.Outcome, terms.Refusal, error){
 		"one request": func() (node.Outcome, terms.Refusal, error) { return post(t, configs[2], consent) },
 		"many requests": func() (node.Outcome, terms.Refusal, error) {
-			a, err := moscow.SubmitUntilKnown(minutes(t, 2), consent)
+			a, err := moscow.SubmitUntilKnown(patiently(t), consent)
 			return a.Outcome, a.Code, err
 		},
 	} {
@@ -63,7 +63,7 @@ func TestMovesAndReadersOfACapitalThatIsCutOff(t *testing.T) {
 		}
 	})
 	say(t, kyiv, "news")
-	for event, err := range clientOf(t, configs[2], configs[2], configs[1]).Follow(minutes(t, 1), 0) {
+	for event, err := range clientOf(t, configs[2], configs[2], configs[1]).Follow(patiently(t), 0) {
 		if must(t, err); event.Move != nil && event.Move.Move.Text == "news" { // it has gone on at London
 			break
 		}
@@ -73,7 +73,7 @@ func TestMovesAndReadersOfACapitalThatIsCutOff(t *testing.T) {
 	healed := terms.Instant(time.Now().Unix())
 	cut(false)
 	waiting.Wait()
-	_, err := moscow.Plan(minutes(t, 1), "truce", node.Linearizable)
+	_, err := moscow.Plan(patiently(t), "truce", node.Linearizable)
 	must(t, err)
 	if a := makeMove(t, moscow, consent); a.Version != 2 || a.AmendedBy != "kyiv" {
 		t.Errorf("a consent after the amendment: got %+v, want version 2, amended by kyiv", a)
@@ -92,7 +92,7 @@ func TestMovesAndReadersOfACapitalThatIsCutOff(t *testing.T) {
 // awaitTooOld waits until the leader refuses a move with this time, because it is dated back too far.
 func awaitTooOld(t *testing.T, c *api.Client, at terms.Instant) {
 	t.Helper()
-	ctx := minutes(t, 2)
+	ctx := patiently(t)
 	for {
 		a, err := c.SubmitUntilKnown(ctx, terms.Move{Verb: terms.VerbSay, Text: "in time?", Time: at})
 		must(t, err)

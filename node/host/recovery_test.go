@@ -20,6 +20,7 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/internal/undertest"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -256,7 +257,7 @@ func TestProbesWhileTheRecordIsRead(t *testing.T) {
 	}
 	core, logs := observer.New(zap.InfoLevel)
 	h, err := host.Start(t.Context(), c, host.Options{Logger: zap.New(core), Tune: func(*node.Config) { // called before the node reads its record
-		for end := time.Now().Add(time.Minute); logs.FilterMessageSnippet("still reading its record").Len() == 0; {
+		for end := time.Now().Add(undertest.Patience); logs.FilterMessageSnippet("still reading its record").Len() == 0; {
 			if get("/v1/health", http.StatusOK); time.Now().After(end) || !host.Pause(t.Context(), 100*time.Millisecond) {
 				t.Fatal("the log reports no progress")
 			}

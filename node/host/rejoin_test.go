@@ -12,13 +12,14 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/internal/undertest"
 	"github.com/parley-sim/parley/node/terms"
 )
 
 // backUp writes a backup of the record to a file.
 func backUp(t *testing.T, h *host.Host) (file string) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
 	defer cancel()
 	b, err := h.Node().Backup(ctx, node.Linearizable)
 	if err != nil {
@@ -39,7 +40,7 @@ func backUp(t *testing.T, h *host.Host) (file string) {
 // capital's record.
 func readTexts(t *testing.T, h *host.Host) (texts []string) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
 	defer cancel()
 	if _, err := h.Node().Read(ctx, node.Linearizable, func(*terms.State) {}); err != nil {
 		t.Fatal(err)
@@ -127,8 +128,8 @@ func TestRestoreOneCapital(t *testing.T) {
 				if !errors.Is(err, node.ErrForked) {
 					t.Fatalf("the restored capital failed with the error %v, want %v", err, node.ErrForked)
 				}
-			case <-time.After(time.Minute):
-				t.Fatal("after a minute, the restored capital has not noticed that the others have another record")
+			case <-time.After(undertest.Patience):
+				t.Fatal("the restored capital has not noticed that the others have another record")
 			}
 			repaired, err := alone.Repair(context.Background())
 			if err != nil {

@@ -4,9 +4,9 @@ import (
 	"context"
 	"encoding/hex"
 	"testing"
-	"time"
 
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/internal/undertest"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -15,7 +15,7 @@ import (
 func TestDataFoldersWithVouchesOpen(t *testing.T) {
 	t.Parallel()
 	configs := storedConference(t, "testdata/format5.zip")
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), undertest.Patience)
 	defer cancel()
 	for i, h := range startAll(t, configs) {
 		var moves uint64

@@ -13,6 +13,7 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/internal/undertest"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -55,7 +56,7 @@ func TestAForkedCapitalIsRepaired(t *testing.T) {
 	start(t, configs[0])
 	start(t, configs[1])
 	forked := start(t, configs[2])
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
 	defer cancel()
 	select {
 	case err := <-forked.Failed():
@@ -63,7 +64,7 @@ func TestAForkedCapitalIsRepaired(t *testing.T) {
 			t.Fatalf("moscow failed with the error %v, want %v", err, node.ErrForked)
 		}
 	case <-ctx.Done():
-		t.Fatal("after a minute, moscow has not noticed that its record differs")
+		t.Fatal("moscow has not noticed that its record differs")
 	}
 	c := client(t, configs[2])
 	if s, err := c.Status(ctx); err != nil || s.Forked == "" {
@@ -102,7 +103,7 @@ func TestDeletedDataFolders(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("NOT RUN: Windows does not delete files that are open")
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
 	defer cancel()
 	_, configs := newConference(t)
 	start := func(c *host.Config) *host.Host {
@@ -190,7 +191,7 @@ func TestTheSameForkIsRepairedOnce(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+		ctx, cancel := context.WithTimeout(t.Context(), undertest.Patience)
 		ended := make(chan error, 1)
 		go func() {
 			h, err := h.WaitAndRepair(ctx)

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/parley-sim/parley/node/internal/undertest"
 )
 
 // handshake does a TLS handshake. It returns the state of the server, and the error of each side.
@@ -28,8 +30,8 @@ func handshake(t testing.TB, server, client *tls.Config) (state tls.ConnectionSt
 		t.Fatal(err)
 	}
 	defer func() { _, _, _ = a.Close(), b.Close(), l.Close() }()
-	_ = a.SetDeadline(time.Now().Add(10 * time.Second))
-	_ = b.SetDeadline(time.Now().Add(10 * time.Second))
+	_ = a.SetDeadline(time.Now().Add(undertest.Patience))
+	_ = b.SetDeadline(time.Now().Add(undertest.Patience))
 	s, c := tls.Server(a, server), tls.Client(b, client)
 	done := make(chan error, 1)
 	go func() {

@@ -9,9 +9,11 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/internal/undertest"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/bubble"
 	"github.com/parley-sim/parley/sim/network"
@@ -65,7 +67,12 @@ func play(s schedule) []string { return (&world{schedule: s, onHealed: func() {}
 func (w *world) play() []string {
 	s := w.schedule
 	var failures []string
-	err := bubble.Run(bubble.Options{Seed: s.seed, Deterministic: true, MemoryLimit: 256 << 20, Watchdog: 2 * time.Minute}, func() {
+	options := bubble.Options{Seed: s.seed, Deterministic: true, MemoryLimit: 256 << 20,
+		Watchdog: undertest.Patience, Alive: new(atomic.Uint64)}
+	err := bubble.Run(options, func() {
+		over := make(chan struct{})
+		defer close(over)
+		go countSeconds(options.Alive, over)
 		w.verified = map[string]bool{}
 		w.net = network.New(network.Config{Seed: s.seed, RPCTimeout: time.Second})
 		for _, id := range capitalIDs[:s.capitals] {
@@ -94,6 +101,19 @@ func (w *world) play() []string {
 		failures = append(failures, "stuck: "+err.Error())
 	}
 	return failures
+}
+
+// countSeconds shows the watchdog that virtual time passes, however slowly. No schedule takes an hour, so it then
+// stops, and the watchdog also ends a run that would wait for ever.
+func countSeconds(alive *atomic.Uint64, over <-chan struct{}) {
+	for range time.Hour / time.Second {
+		select {
+		case <-time.After(time.Second + time.Nanosecond):
+			alive.Add(1)
+		case <-over:
+			return
+		}
+	}
 }
 
 // founders returns the capitals that are members from the start.

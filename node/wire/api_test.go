@@ -4,7 +4,8 @@ import (
 	"crypto/tls"
 	"strings"
 	"testing"
-	"time"
+
+	"github.com/parley-sim/parley/node/internal/undertest"
 )
 
 // TestAPI checks that API returns the address that the other capital has sent most recently.
@@ -12,7 +13,7 @@ func TestAPI(t *testing.T) {
 	c := newConference(t, "kyiv")
 	kyiv := c.wires["kyiv"]
 	c.book.set("moscow", "127.0.0.1:1")
-	if err := kyiv.Connect(withTimeout(t, 20*time.Second), "moscow"); err == nil || kyiv.API("moscow") != "" {
+	if err := kyiv.Connect(withTimeout(t, undertest.Patience), "moscow"); err == nil || kyiv.API("moscow") != "" {
 		t.Errorf("moscow has no wire yet: Connect = %v, API = %q; want an error and no address", err, kyiv.API("moscow"))
 	}
 	c.book.remove("moscow")
@@ -20,7 +21,7 @@ func TestAPI(t *testing.T) {
 		c.change = func(o *Options) { o.API = api }
 		c.open("moscow")
 		c.waitForClose("kyiv", "moscow") // the connection to moscow's previous wire
-		if err := kyiv.Connect(withTimeout(t, 20*time.Second), "moscow"); err != nil || kyiv.API("moscow") != api {
+		if err := kyiv.Connect(withTimeout(t, undertest.Patience), "moscow"); err != nil || kyiv.API("moscow") != api {
 			t.Errorf("Connect = %v, API = %q; want no error and the address %q", err, kyiv.API("moscow"), api)
 		}
 		if err := c.wires["moscow"].Close(); err != nil {
@@ -66,7 +67,7 @@ func TestInvalidAPI(t *testing.T) {
 	for _, text := range []string{"moscow", "moscow:0", "moscow:https", ":7001", "a b:7001", "a\x1b[31m:7001", "kyiv@moscow:7001",
 		"moscow/x:7001", "[fe80::1%eth0]:7001", "москва:7001", strings.Repeat("a", 300) + ":1"} {
 		addresses <- text
-		if err := c.wires["kyiv"].Connect(withTimeout(t, 20*time.Second), "moscow"); err == nil || !strings.Contains(err.Error(), "expected host:port") ||
+		if err := c.wires["kyiv"].Connect(withTimeout(t, undertest.Patience), "moscow"); err == nil || !strings.Contains(err.Error(), "expected host:port") ||
 			c.wires["kyiv"].API("moscow") != "" {
 			t.Errorf("moscow sends %q: Connect = %v, API = %q; want the error \"expected host:port\" and no address", text, err, c.wires["kyiv"].API("moscow"))
 		}

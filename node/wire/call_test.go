@@ -13,6 +13,7 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/internal/undertest"
 )
 
 func TestCalls(t *testing.T) {
@@ -166,7 +167,7 @@ func TestFaultsOfCalls(t *testing.T) {
 			t.Errorf("%s: error %v, want %q and not %q", name, err, context.DeadlineExceeded, node.ErrNotDelivered)
 		}
 	}
-	const short, long = 50 * time.Millisecond, 20 * time.Second
+	const short, long = 50 * time.Millisecond, undertest.Patience
 	if err := call("sound", long); err != nil || receive(t, got, "the call without faults") != "sound" {
 		t.Error("a call without faults failed:", err)
 	}

@@ -16,6 +16,7 @@ import (
 	"go.uber.org/zap/zaptest/observer"
 
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/internal/undertest"
 )
 
 // addressBook has the addresses of the capitals. Tests change the addresses while wires read them.
@@ -180,8 +181,8 @@ func receive[T any](t testing.TB, ch <-chan T, what string) (v T) {
 	t.Helper()
 	select {
 	case v = <-ch:
-	case <-time.After(20 * time.Second):
-		t.Fatal("received nothing within 20 seconds, want " + what)
+	case <-time.After(undertest.Patience):
+		t.Fatal("received nothing in time, want " + what)
 	}
 	return v
 }

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/internal/undertest"
 )
 
 // TestHistories checks that capitals refuse each other if their records have different histories.
@@ -27,7 +27,7 @@ func TestHistories(t *testing.T) {
 	open("london", one)
 	oslo := open("oslo", "")
 	call := func(from, to string) error {
-		_, err := c.wires[from].Call(withTimeout(t, 20*time.Second), to, []byte("x"))
+		_, err := c.wires[from].Call(withTimeout(t, undertest.Patience), to, []byte("x"))
 		return err
 	}
 	for _, pair := range [][2]string{{"kyiv", "moscow"}, {"moscow", "kyiv"}} {

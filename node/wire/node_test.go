@@ -6,6 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/internal/undertest"
 	"github.com/parley-sim/parley/node/storage"
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -45,7 +46,7 @@ func TestNodesOverWires(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer func() {
-			if err := n.Close(withTimeout(t, 10*time.Second)); err != nil {
+			if err := n.Close(withTimeout(t, undertest.Patience)); err != nil {
 				t.Error(err)
 			}
 		}()
@@ -53,7 +54,7 @@ func TestNodesOverWires(t *testing.T) {
 	}
 	submit := func(id string, m terms.Move) {
 		t.Helper()
-		if r, err := nodes[id].Submit(withTimeout(t, 20*time.Second), m); err != nil || r.Outcome != node.Recorded {
+		if r, err := nodes[id].Submit(withTimeout(t, undertest.Patience), m); err != nil || r.Outcome != node.Recorded {
 			t.Fatalf("a move of %s: got %+v, %v; want it recorded", id, r, err)
 		}
 	}
@@ -65,7 +66,7 @@ func TestNodesOverWires(t *testing.T) {
 	}
 	for _, id := range ids {
 		var last uint64
-		_, err := nodes[id].Read(withTimeout(t, 20*time.Second), node.Linearizable, func(s *terms.State) { last = s.LastNumber("kyiv") })
+		_, err := nodes[id].Read(withTimeout(t, undertest.Patience), node.Linearizable, func(s *terms.State) { last = s.LastNumber("kyiv") })
 		if err != nil || last != 10 {
 			t.Errorf("%s reads %d as the number of kyiv's last move (error %v), want 10", id, last, err)
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/internal/undertest"
 )
 
 func TestPortTaken(t *testing.T) {
@@ -52,11 +53,11 @@ func TestOptionsAreChecked(t *testing.T) {
 	}
 }
 
-// wantClosed reports a failure if kyiv does not close a connection within 20 seconds. The parameter
+// wantClosed reports a failure if kyiv does not close a connection in time. The parameter
 // "what" describes the connection.
 func wantClosed(t testing.TB, c net.Conn, what string) {
 	t.Helper()
-	_ = c.SetReadDeadline(time.Now().Add(20 * time.Second))
+	_ = c.SetReadDeadline(time.Now().Add(undertest.Patience))
 	_, err := io.Copy(io.Discard, c)
 	var timeout net.Error
 	if errors.As(err, &timeout) && timeout.Timeout() {

@@ -8,11 +8,11 @@ import (
 	"fmt"
 	"io"
 	"testing"
-	"time"
 
 	"github.com/hashicorp/raft"
 
 	"github.com/parley-sim/parley/node/internal/format"
+	"github.com/parley-sim/parley/node/internal/undertest"
 )
 
 // listenAsRelease plays a capital whose hello names no format. The result gets a value for each
@@ -42,12 +42,12 @@ func TestNoEntryReachesAProgramThatCannotReadIt(t *testing.T) {
 	for _, reads := range []int{format.Oldest, format.Calendar} {
 		c := newConference(t)
 		c.change = func(o *Options) {
-			o.limits = limitsWith(func(l *limits) { l.rpcTime = time.Minute })
+			o.limits = limitsWith(func(l *limits) { l.rpcTime = undertest.Patience })
 			o.Programs.Examine = func(context.Context, string, string) (int, error) { return reads, nil }
 		}
 		c.open("kyiv", "moscow")
 		kyiv := c.wires["kyiv"]
-		kyiv.Refresh(withTimeout(t, time.Minute), []string{"moscow"}) // this news is out of date at once
+		kyiv.Refresh(withTimeout(t, undertest.Patience), []string{"moscow"}) // this news is out of date at once
 		arrived := c.listenAsRelease(t, "moscow")
 		for needed := format.Newest + 1; needed >= format.Oldest; needed-- {
 			entry := &raft.Log{Data: fmt.Appendf(nil, "parley submission %d\n", needed)}
@@ -69,7 +69,7 @@ func TestNoEntryReachesAProgramThatCannotReadIt(t *testing.T) {
 func TestACapitalThatIsDownCountsWithWhatItRanLast(t *testing.T) {
 	c, saved := newConference(t), make(chan string, 100)
 	c.open("moscow", "london")
-	c.wires["london"].Refresh(withTimeout(t, time.Minute), []string{"moscow"})
+	c.wires["london"].Refresh(withTimeout(t, undertest.Patience), []string{"moscow"})
 	_ = c.wires["moscow"].Close()
 	c.change = func(o *Options) {
 		o.Programs = ProgramOptions{Known: `{"moscow":{"reads":2,"seen":"2020-01-01T00:00:00Z"}}`, Save: func(text string) error { saved <- text; return nil }}
@@ -82,7 +82,7 @@ func TestACapitalThatIsDownCountsWithWhatItRanLast(t *testing.T) {
 		}
 	}
 	want("at first", format.Oldest)
-	c.wires["kyiv"].Refresh(withTimeout(t, time.Minute), []string{"moscow", "london"})
+	c.wires["kyiv"].Refresh(withTimeout(t, undertest.Patience), []string{"moscow", "london"})
 	want("after london has told it", format.Newest)
 	_ = c.wires["kyiv"].Close()
 	c.change = func(o *Options) {

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/parley-sim/parley/node/hlog"
+	"github.com/parley-sim/parley/node/internal/undertest"
 )
 
 // testFSM is a state machine. For each entry that it applies, and for each snapshot that it
@@ -67,7 +68,10 @@ func (k *cluster) start(id string, transport raft.Transport, servers raft.Config
 	go func() {
 		for isLeader := range notify {
 			if isLeader {
-				k.leaders <- id
+				select {
+				case k.leaders <- id:
+				default: // many elections must not block Raft
+				}
 			}
 		}
 	}()
@@ -87,25 +91,13 @@ func (k *cluster) start(id string, transport raft.Transport, servers raft.Config
 	k.t.Cleanup(func() { _ = r.Shutdown().Error(); close(notify) })
 }
 
-// commit commits an entry at the leader, and waits until the given capitals have applied the entry.
-func (k *cluster) commit(leader, entry string, ids ...string) {
-	k.t.Helper()
-	if err := k.rafts[leader].Apply([]byte(entry), 10*time.Second).Error(); err != nil {
-		k.t.Fatal(err)
-	}
-	for _, id := range ids {
-		for receive(k.t, k.fsms[id].events, fmt.Sprintf("the entry %q at %s", entry, id)) != entry {
-		}
-	}
-}
-
 func TestRaftElectsAndCommits(t *testing.T) {
 	ids := []string{"kyiv", "moscow", "washington"}
 	c := newConference(t, ids...)
 	k := newCluster(t, ids, func(id string) raft.Transport { return c.wires[id].Transport() })
-	first := receive(t, k.leaders, "a leader")
+	var first string
 	for n := range 50 {
-		k.commit(first, fmt.Sprint("move ", n), ids...)
+		first = k.commitAtAll(fmt.Sprint("move ", n), ids)
 	}
 	_ = k.rafts[first].Shutdown().Error() // also closes its wire
 	if _, err := c.wires[first].Call(t.Context(), "kyiv", nil); !errors.Is(err, ErrClosed) {
@@ -117,8 +109,7 @@ func TestRaftElectsAndCommits(t *testing.T) {
 			rest = append(rest, id)
 		}
 	}
-	second := receive(t, k.leaders, "another leader")
-	k.commit(second, "after the first leader has stopped", rest...)
+	second := k.commitAtAll("after the first leader has stopped", rest)
 
 	// The first leader starts again with empty stores. It needs a snapshot, because the second
 	// leader has deleted the old log entries.
@@ -127,7 +118,7 @@ func TestRaftElectsAndCommits(t *testing.T) {
 	}
 	c.open(first)
 	k.start(first, c.wires[first].Transport(), raft.Configuration{})
-	k.commit(second, "after the restart", first)
+	second = k.commitAtAll("after the restart", ids)
 	k.rafts[second].Stats() // lets the race detector check Stats; the result is not needed
 	if err := k.rafts[second].LeadershipTransferToServer(raft.ServerID(rest[0]), "").Error(); err == nil && second == rest[0] {
 		t.Error("the leader transferred the leadership to itself, want an error")
@@ -168,7 +159,7 @@ func TestRaftWithFaults(t *testing.T) {
 // and returns the leader.
 func (k *cluster) commitAtAll(entry string, ids []string) string {
 	k.t.Helper()
-	for end := time.Now().Add(20 * time.Second); time.Now().Before(end); {
+	for end := time.Now().Add(undertest.Patience); time.Now().Before(end); {
 		for _, id := range ids {
 			r := k.rafts[id]
 			if r.State() == raft.Leader && r.Apply([]byte(entry), time.Second).Error() == nil {
@@ -184,7 +175,7 @@ func (k *cluster) commitAtAll(entry string, ids []string) string {
 		case <-time.After(10 * time.Millisecond):
 		}
 	}
-	k.t.Fatalf("no leader committed the entry %q within 20 seconds", entry)
+	k.t.Fatalf("no leader committed the entry %q in time", entry)
 	return ""
 }
 
@@ -192,7 +183,7 @@ func TestFaultsOfRaftMessages(t *testing.T) {
 	c := newFaultyConference(t, "kyiv", "moscow")
 	got := c.answerRaft("moscow")
 	kyiv, moscow := c.wires["kyiv"].Faults(), c.wires["moscow"].Faults()
-	kyiv.pace = time.Minute // long enough for each answer, so that held messages arrive in order
+	kyiv.pace = undertest.Patience // long enough for each answer, so that held messages arrive in order
 	send := func(term uint64) error { return c.sendEntry("kyiv", "moscow", term) }
 	if err := send(1); err != nil || receive(t, got, "message 1") != 1 {
 		t.Fatal("a message without faults failed:", err)
@@ -282,7 +273,7 @@ func TestStalledSnapshotTimesOut(t *testing.T) {
 	c := newConference(t)
 	c.change = func(o *Options) { // the sender's limit is also that for connecting
 		o.limits = limitsWith(func(l *limits) {
-			l.rpcTime = map[string]time.Duration{"kyiv": time.Minute, "moscow": 500 * time.Millisecond}[o.Identity.Capital()]
+			l.rpcTime = map[string]time.Duration{"kyiv": undertest.Patience, "moscow": 500 * time.Millisecond}[o.Identity.Capital()]
 		})
 	}
 	c.open("kyiv", "moscow")

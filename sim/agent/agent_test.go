@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/sim/agent"
+	"github.com/parley-sim/parley/sim/internal/depth"
 )
 
 // TestMain runs the tests. With an argument such as play-echo, it is a program that a test starts.
@@ -141,7 +142,7 @@ func TestCloseEndsChildren(t *testing.T) {
 		t.Fatal(err)
 	}
 	a.Close()
-	for deadline := time.Now().Add(10 * time.Second); ; time.Sleep(10 * time.Millisecond) {
+	for deadline := time.Now().Add(depth.Patience); ; time.Sleep(10 * time.Millisecond) {
 		stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 		if err != nil && syscall.Kill(pid, 0) != nil || strings.Contains(string(stat), ") Z ") {
 			return // the process has ended; a zombie has ended, too

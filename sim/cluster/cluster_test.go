@@ -19,6 +19,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/cluster"
+	"github.com/parley-sim/parley/sim/internal/depth"
 )
 
 // If the first argument is one of these, the test binary does not run the tests.
@@ -430,7 +431,7 @@ func TestKilledParent(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = parent.Wait() // the error only says that the process was killed
-	for deadline := time.Now().Add(30 * time.Second); len(processes()) > 0 && time.Now().Before(deadline); {
+	for deadline := time.Now().Add(depth.Patience); len(processes()) > 0 && time.Now().Before(deadline); {
 		time.Sleep(10 * time.Millisecond) // the test cannot call Wait for the capitals, since they are not its children
 	}
 	if left := processes(); len(left) > 0 {

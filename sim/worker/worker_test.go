@@ -19,6 +19,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/bubble"
+	"github.com/parley-sim/parley/sim/internal/depth"
 	"github.com/parley-sim/parley/sim/trace"
 )
 
@@ -114,7 +115,7 @@ func TestPlayAllUsesAllProcessors(t *testing.T) {
 		})
 		select {
 		case <-all:
-		case <-time.After(time.Minute):
+		case <-time.After(depth.Patience):
 			t.Errorf("job %d has waited for a minute, but %d other jobs have not called the progress function", i, left.Load())
 		}
 	})

@@ -1,4 +1,4 @@
-// Package undertest has the two guards that hold in all of Parley's own tests, and in the processes
+// Package undertest has the guards that hold in all of Parley's own tests, and in the processes
 // that these start. Other programs and their tests are not affected.
 package undertest
 
@@ -12,7 +12,12 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 )
+
+// Patience limits each wait of a test that only guards against a hang. It equals depth.Patience, which the
+// packages under node cannot import.
+const Patience = 5 * time.Minute
 
 // Each of these environment variables names a folder that several processes share.
 const (

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/sim/class/web"
+	"github.com/parley-sim/parley/sim/internal/depth"
 	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 
@@ -164,7 +165,7 @@ func (s *fakeServer) change(page string, change func(state object)) {
 // awaitRequest waits for a request to an address, with these words in its body.
 func (s *fakeServer) awaitRequest(address string, words ...string) {
 	s.t.Helper()
-	timeout := time.After(2 * time.Minute)
+	timeout := time.After(depth.Patience)
 	for {
 		s.mu.Lock()
 		changed := s.changed

@@ -2,22 +2,23 @@
 package cluster
 
 import (
-	"os"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
 	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 
 func TestMain(m *testing.M) {
+	connect.DefaultWait = harness.Timeout // also in child processes, which run this function too
 	harness.Main(func() int { return browser.Run(m) })
 }
 
 // skipVariant is for a variation on another short test. With -short, it runs only under the race
-// detector, which sees no long tests, and there only at full depth.
+// detector, which sees no long tests.
 func skipVariant(t *testing.T) {
 	t.Helper()
-	if !harness.RaceEnabled || os.Getenv("PARLEY_DEPTH") == "ci" {
+	if !harness.RaceEnabled {
 		skipIfShort(t)
 	}
 }

@@ -342,7 +342,7 @@ func TestOneCapitalHangs(t *testing.T) {
 	c, _ := openCluster(t, folder)
 	runOnCluster := func(status int, args ...string) string {
 		t.Helper()
-		out, stderr := harness.RunParley(t, status, append(args, "--data", folder, "--wait", "90s")...)
+		out, stderr := harness.RunParley(t, status, append(args, "--data", folder)...)
 		text := strings.ReplaceAll(strings.ToLower(out+stderr), "one more failure would lose the quorum (2 of 3", "")
 		if strings.Contains(text, "quorum") || strings.Contains(text, "majority") {
 			t.Errorf("parley %s mentions a majority, although at most one of three capitals hangs: %s", strings.Join(args, " "), text)

@@ -33,7 +33,7 @@ func TestClusterUsageErrors(t *testing.T) {
 		"status --data DIR --at lodnon":                                   `did you mean "london"`,
 		"consent truce --as moscow --data DIR --identity DIR/kyiv":        "contains kyiv's keys",
 		"consent truce --as kyiv --data DIR --context x":                  "unknown context",
-		"chair nobody --data DIR --wait 30s":                              "not a member",
+		"chair nobody --data DIR":                                         "not a member",
 		"admit oslo --as kyiv --data DIR --role guard --key F":            "--role: invalid value",
 		"rotate everything --as kyiv --data DIR":                          `expected "certificate", "key" or "authority"`,
 		"report truce --as kyiv --data DIR --of force --against nowhere":  "unknown capital",

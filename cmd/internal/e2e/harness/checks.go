@@ -7,11 +7,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/node/host"
 )
 
 // Timeout limits most waits in these tests. It is long, because the computer may be busy.
-const Timeout = 90 * time.Second
+const Timeout = depth.Patience
 
 // WantText checks that a text has all these phrases, wherever its lines break.
 func WantText(t *testing.T, text string, words ...string) {

@@ -14,7 +14,6 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/parley-sim/parley/cmd/internal/cmdline"
 	"github.com/parley-sim/parley/cmd/internal/commands"
@@ -38,7 +37,7 @@ import (
 // TestPages also checks the flags of commands in sentences and tables, and the links between pages.
 
 // pageTimeout limits how long the commands of a page can run.
-const pageTimeout = 5 * time.Minute
+const pageTimeout = 2 * harness.Timeout
 
 // prelude replaces the programs git, go, make and xdg-open. Only make run and go run have their
 // usual effect.
