@@ -23,7 +23,7 @@ func testOpenAgenda(t *testing.T, release, present version) {
 	c, then := clusterOf(now), user{release, t, now.folder}
 	c.checkAll()
 	c.chair("kyiv")
-	now.do("backup -o b --data talks --wait 1m")
+	now.do("backup -o b --data talks --wait", patience.String())
 	c.stop("london", os.Interrupt)
 	then.mustRefuse("verify b", "upgrade Parley")
 	then.mustRefuse("node --config talks/london/config.json", "use a newer version")

@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -55,12 +54,6 @@ func exists(path string) bool {
 	return err == nil
 }
 
-// answers are all that a release has offered to programs.
-type answers struct {
-	Offer offer
-	GoAPI []byte // as apidiff writes it
-}
-
 // cachedAnswers calls ask only if the release has not answered these questions before.
 func cachedAnswers(t *testing.T, release version, ask func() answers) (a answers) {
 	t.Helper()
@@ -77,14 +70,46 @@ func cachedAnswers(t *testing.T, release version, ask func() answers) (a answers
 	return a
 }
 
-// questions returns a digest of the files that decide what a release is asked.
+var dataFile = regexp.MustCompile(`testdata/[\w.]+`)
+
+// questions returns a digest of the files that decide what a release is asked: questions*.go, and the data
+// that these name. So all code on which an answer depends belongs in such a file.
 func questions(t *testing.T) string {
-	code, err := filepath.Glob("*.go")
+	code, err := filepath.Glob("questions*.go")
 	check(t, err)
-	data, err := filepath.Glob("testdata/*.*")
-	check(t, err)
-	isList := func(file string) bool { return file == "testdata/releases.txt" || file == "testdata/exceptions.txt" }
-	return digest(t, slices.DeleteFunc(append(code, data...), isList))
+	var data []string
+	for _, file := range code {
+		source, err := os.ReadFile(file)
+		check(t, err)
+		data = append(data, dataFile.FindAllString(string(source), -1)...)
+	}
+	return digest(t, append(code, data...))
+}
+
+func TestOnlyChangedQuestionsAreAskedAgain(t *testing.T) {
+	folder := t.TempDir()
+	check(t, os.CopyFS(folder, os.DirFS(".")))
+	t.Chdir(folder)
+	release := version{program: filepath.Join(folder, "parley")}
+	asks := func() (asked bool) {
+		cachedAnswers(t, release, func() answers {
+			asked = true
+			return answers{}
+		})
+		return asked
+	}
+	asks()
+	for file, want := range map[string]bool{
+		"questions_test.go": true, "questions_user_test.go": true, "testdata/talks.yaml": true,
+		"releases_test.go": false, "stored_test.go": false, "mixed_test.go": false, "testdata/exceptions.txt": false,
+	} {
+		content, err := os.ReadFile(file)
+		check(t, err)
+		check(t, os.WriteFile(file, append(content, '\n'), 0o600))
+		if got := asks(); got != want {
+			t.Errorf("after an edit of %s, the release is asked again: %t, want %t", file, got, want)
+		}
+	}
 }
 
 // digest identifies the names and contents of some files, whatever their folders are.
@@ -116,53 +141,4 @@ func once[T any](key string, compute func() T) T {
 		m.value = compute()
 	}
 	return m.value.(T)
-}
-
-// ask is like try, for a command that only reads its files. It runs once for each program and content.
-func (u user) ask(args ...string) (stdout string, status int) {
-	type reply struct {
-		stdout string
-		status int
-	}
-	key := []string{u.program}
-	for _, arg := range args {
-		if filepath.IsAbs(arg) {
-			arg = digest(u.t, withNamedFiles(u.t, arg))
-		}
-		key = append(key, arg)
-	}
-	r := once(strings.Join(key, " "), func() reply {
-		out, errs, status := u.try(args...)
-		if status < 0 { // no answer, so it must not be kept
-			u.t.Fatalf("parley %q was killed: %s", args, errs)
-		}
-		return reply{out, status}
-	})
-	return r.stdout, r.status
-}
-
-// timesAsked returns how often ask has run a command with a version.
-func timesAsked(v version, command string) (n int) {
-	for key := range known.Range {
-		if strings.HasPrefix(key.(string), v.program+" "+command+" ") {
-			n++
-		}
-	}
-	return n
-}
-
-var pathLike = regexp.MustCompile(`[\w./-]+`)
-
-// withNamedFiles returns a scenario's file and those that it names, such as the program of a capital.
-func withNamedFiles(t *testing.T, file string) []string {
-	text, err := os.ReadFile(file)
-	check(t, err)
-	files := []string{file}
-	for _, word := range pathLike.FindAllString(string(text), -1) {
-		path := filepath.Join(filepath.Dir(file), word)
-		if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
-			files = append(files, path)
-		}
-	}
-	return files
 }

@@ -61,7 +61,7 @@ func startClass(u user) (desk string, stop func()) {
 // serve runs a server until stop is called or the test ends. It returns the first printed address that matches.
 func serve(u user, pattern string, args ...string) (address string, stop func()) {
 	u.t.Helper()
-	ctx, cancel := context.WithTimeout(u.t.Context(), 5*time.Minute)
+	ctx, cancel := context.WithTimeout(u.t.Context(), 2*patience)
 	cmd := u.command(ctx, args...)
 	out, err := cmd.StdoutPipe()
 	check(u.t, err)
@@ -82,7 +82,7 @@ func serve(u user, pattern string, args ...string) (address string, stop func())
 // watch returns the first view of the desk in which nothing is missing.
 func watch(t *testing.T, desk string, missing func(view string) []string) string {
 	t.Helper()
-	answer, err := (&http.Client{Timeout: time.Minute}).Get(desk + "/events")
+	answer, err := (&http.Client{Timeout: patience}).Get(desk + "/events")
 	check(t, err)
 	defer func() { _ = answer.Body.Close() }()
 	lines, last := bufio.NewScanner(answer.Body), []string{"any view"}

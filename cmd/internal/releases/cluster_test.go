@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
@@ -23,7 +24,7 @@ import (
 
 // patience limits the wait for something that must happen. glance limits the wait for something
 // that need not, such as the answer of a node that is cut off.
-const patience, glance = 2 * time.Minute, 2 * time.Second
+const patience, glance = depth.Patience, 2 * time.Second
 
 // cluster is a conference whose nodes can run different versions.
 type cluster struct {

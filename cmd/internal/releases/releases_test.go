@@ -3,35 +3,15 @@
 package releases
 
 import (
-	"bytes"
-	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/parley-sim/parley/cmd/internal/depth"
 )
-
-// version is a release, or the present checkout.
-type version struct {
-	source  string // the folder with its go.mod
-	program string
-	flags   string // more GOFLAGS for its source
-}
-
-// inSource runs a tool that compiles the source of a version.
-func (v version) inSource(t *testing.T, command ...string) string {
-	t.Helper()
-	flags := "GOFLAGS=" + os.Getenv("GOFLAGS") + " -buildvcs=false -trimpath " + v.flags
-	return tool(t, v.source, "env", append([]string{flags}, command...)...)
-}
 
 func TestReleases(t *testing.T) {
 	if os.Getenv("PARLEY_RELEASES") == "" {
@@ -55,11 +35,11 @@ func TestReleases(t *testing.T) {
 		})
 		t.Run("skipped", func(t *testing.T) { testSkipped(t, release(t, "610a736b"), present) })
 		t.Run("agenda", func(t *testing.T) { testOpenAgenda(t, release(t, "b58faad0"), present) })
+		t.Run("replacement", func(t *testing.T) { testReplacement(t, release(t, "84f79736"), present) })
 	} else {
-		all = slices.Delete(all, 1, len(all)-2) // leaves the first release and the last two
+		all = all[len(all)-1:]
 		t.Run("mixed", func(t *testing.T) { testMixedWithLatest(t, release(t, latest), present) })
 	}
-	t.Run("replacement", func(t *testing.T) { testReplacement(t, release(t, "84f79736"), present) })
 	for _, line := range all {
 		commit, promise, _ := strings.Cut(line, " ")
 		t.Run(commit, func(t *testing.T) {
@@ -92,88 +72,6 @@ func lines(t *testing.T, file string) []string {
 	b, err := os.ReadFile(file)
 	check(t, err)
 	return slices.DeleteFunc(strings.Split(strings.ReplaceAll(string(b), "\r", ""), "\n"), func(l string) bool { return l == "" || l[0] == '#' })
-}
-
-// tool runs a program that must succeed, and returns its output.
-func tool(t *testing.T, folder, name string, args ...string) string {
-	t.Helper()
-	cmd := exec.CommandContext(t.Context(), name, args...)
-	var stderr bytes.Buffer
-	cmd.Dir, cmd.Stderr = folder, &stderr
-	out, err := cmd.Output()
-	if err != nil {
-		t.Fatalf("%s: %v\n%s%s", cmd, err, out, &stderr)
-	}
-	return string(out)
-}
-
-// user runs a version of parley in a folder, which also has the user's settings.
-type user struct {
-	version
-	t      *testing.T
-	folder string
-}
-
-func (u user) command(ctx context.Context, args ...string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, u.program, args...)
-	cmd.Dir, cmd.Env = u.folder, append(os.Environ(), "XDG_CONFIG_HOME="+filepath.Join(u.folder, "config"))
-	return cmd
-}
-
-// try runs a command, and returns what it printed and its exit status.
-func (u user) try(args ...string) (stdout, stderr string, status int) {
-	u.t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute)
-	defer cancel()
-	var out, errs bytes.Buffer
-	cmd := u.command(ctx, args...)
-	cmd.Stdout, cmd.Stderr = &out, &errs
-	if err := cmd.Run(); err != nil && !errors.As(err, new(*exec.ExitError)) {
-		u.t.Fatal(err)
-	}
-	return out.String(), errs.String(), cmd.ProcessState.ExitCode()
-}
-
-// do runs a command that must succeed. Spaces separate its words; further arguments stay whole.
-func (u user) do(words string, args ...string) string {
-	u.t.Helper()
-	out, errs, status := u.try(append(strings.Fields(words), args...)...)
-	if status != 0 {
-		u.t.Fatalf("parley %s %q: exit status %d\n%s%s", words, args, status, out, errs)
-	}
-	return out
-}
-
-// mustRefuse runs a command that must fail with a message.
-func (u user) mustRefuse(command, want string) {
-	u.t.Helper()
-	if _, errs, status := u.try(strings.Fields(command)...); status < 2 || !strings.Contains(errs, want) {
-		u.t.Errorf("parley %s: exit status %d, want a refusal with %q: %s", command, status, want, errs)
-	}
-}
-
-// up starts a conference until the test ends, and returns a function that runs a command in it.
-func (u user) up(data string, scenario ...string) (in func(words string, args ...string) string) {
-	u.t.Helper()
-	u.t.Cleanup(func() { u.try("down", "--data", data) })
-	u.do("up --detach --no-page --data "+data, scenario...)
-	return func(words string, args ...string) string {
-		u.t.Helper()
-		return u.do(words, append(args, "--wait", "60s", "--data", data)...)
-	}
-}
-
-// decode returns the JSON values in a text.
-func decode(t *testing.T, text string) (values []any) {
-	t.Helper()
-	for d := json.NewDecoder(strings.NewReader(text)); d.More(); {
-		var v any
-		if err := d.Decode(&v); err != nil {
-			t.Fatalf("%v in %.200q", err, text)
-		}
-		values = append(values, v)
-	}
-	return values
 }
 
 // differences lists the values of a release that are gone or different now. Keys may be added, and

@@ -16,7 +16,7 @@ import (
 func testReplacement(t *testing.T, release, present version) {
 	c := newCluster(t, release)
 	then, now := c.user, user{present, t, c.folder}
-	const cluster = " --data talks --wait 1m"
+	cluster := " --data talks --wait " + patience.String()
 	proposePeace := func() error {
 		ctx, cancel := context.WithTimeout(t.Context(), patience)
 		defer cancel()

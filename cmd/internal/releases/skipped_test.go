@@ -19,12 +19,12 @@ func testSkipped(t *testing.T, release, present version) {
 		return st
 	}
 	now.do("up talks.yaml --data talks --detach")
-	now.do("skip 5d --data talks --wait 1m")
+	now.do("skip 5d --data talks --wait", patience.String())
 	skipped := status(now)
 	now.do("down --data talks")
 
 	then.do("up --data talks --detach")
-	then.do("propose truce --as london --data talks --wait 1m")
+	then.do("propose truce --as london --data talks --wait", patience.String())
 	if st := status(then); st.Now != skipped.Now {
 		t.Errorf("the release has dated a move %v, want the time of the skip, %v", st.Now, skipped.Now)
 	}
@@ -34,7 +34,7 @@ func testSkipped(t *testing.T, release, present version) {
 	then.do("down --data talks")
 
 	now.do("up --data talks --detach")
-	now.do("say back --as kyiv --data talks --wait 1m")
+	now.do("say back --as kyiv --data talks --wait", patience.String())
 	if st := status(now); st.SkippedSeconds != int64(5*terms.Day) || st.Now < skipped.Now {
 		t.Errorf("after the way back, the clocks are %d s ahead, and the record is at %v", st.SkippedSeconds, st.Now)
 	}

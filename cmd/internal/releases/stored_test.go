@@ -2,42 +2,11 @@ package releases
 
 import (
 	"encoding/json"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 )
-
-var capitals = []string{"kyiv", "moscow", "london"}
-
-// newUser returns a user whose folder has talks.yaml.
-func newUser(t *testing.T, v version) user {
-	t.Helper()
-	u := user{v, t, t.TempDir()}
-	text, err := os.ReadFile("testdata/talks.yaml")
-	check(t, err)
-	check(t, os.WriteFile(filepath.Join(u.folder, "talks.yaml"), text, 0o600))
-	return u
-}
-
-// negotiate makes moves of many kinds, with snapshots in the middle. The function in comes from up.
-func negotiate(in func(string, ...string) string) {
-	in("propose truce --as london")
-	in("veto truce --as moscow --citing force")
-	in("amend truce --set force=un --as london")
-	in("say --as kyiv", "Доброго дня, “London”")
-	in("consent truce --as kyiv --if", "{consented: [moscow]}")
-	in("pledge troops --value 500 --as london")
-	in("rotate key --as kyiv")
-	in("consent truce --as moscow")
-	for _, id := range capitals {
-		in("snapshot --as " + id)
-	}
-	in("report truce --against moscow --of truce.air --as kyiv")
-	in("propose watch --as kyiv")
-	in("veto watch --as moscow --saying", "Not yet")
-}
 
 // testStoredData lets a release write each kind of file, and opens it with the present program.
 func testStoredData(t *testing.T, release, present version) {

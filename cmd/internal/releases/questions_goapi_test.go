@@ -1,14 +1,12 @@
 package releases
 
 import (
-	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/token"
 	"os"
 	"path/filepath"
 	"reflect"
-	"slices"
 	"strings"
 	"testing"
 )
@@ -25,25 +23,6 @@ func goAPI(t *testing.T, v version) []byte {
 	content, err := os.ReadFile(file)
 	check(t, err)
 	return content
-}
-
-// apiChanges returns the changes of exported Go names that can break a program, and the additions.
-func apiChanges(t *testing.T, was, is []byte) (incompatible, added []string) {
-	folder := t.TempDir()
-	check(t, os.WriteFile(filepath.Join(folder, "was"), was, 0o600))
-	check(t, os.WriteFile(filepath.Join(folder, "is"), is, 0o600))
-	before, after, _ := strings.Cut(tool(t, folder, "go", "run", apidiff, "-m", "was", "is"), "Compatible changes:")
-	return listItems(before), listItems(after)
-}
-
-func listItems(text string) []string {
-	return slices.DeleteFunc(strings.Split(text, "\n"), func(line string) bool { return !strings.HasPrefix(line, "- ") })
-}
-
-// printNewNames lets a maintainer decide on each name before a release makes it permanent.
-func printNewNames(release string, added []string) {
-	slices.Sort(added)
-	fmt.Printf("Exported since release %s (%d):\n%s\n", release, len(added), strings.Join(added, "\n"))
 }
 
 // addTags adds the JSON keys of exported types, which apidiff does not look at.
