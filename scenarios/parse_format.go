@@ -1,6 +1,11 @@
 package scenarios
 
-import "github.com/parley-sim/parley/node/terms"
+import (
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+)
 
 // The key "format" chooses defaults, as a go.mod names its Go. A Scenario has what was chosen, and not the number.
 
@@ -57,4 +62,48 @@ func (p *parser) decidesWithVeto() terms.DecisionTime {
 		return terms.FailsAtDeadline
 	}
 	return terms.AtClose
+}
+
+// alsoFormat2 ends a hint that would otherwise lead to a file in format 1: see [longForm.isNew].
+const alsoFormat2 = `; also add "format: 2" at the top level, or the file will be read as format 1`
+
+// guessesFormat1 reports whether a file neither names its format nor implies format 2.
+func guessesFormat1(written *node) bool {
+	return written != nil && !longFormOf(written).root.hasField("format")
+}
+
+// formatHintIf returns alsoFormat2 if a change of the file would select format 1, and otherwise "".
+func (p *parser) formatHintIf(changed *node) string {
+	p.addWork(changed.pos, len(changed.steps()))
+	if guessesFormat1(changed) {
+		return alsoFormat2
+	}
+	return ""
+}
+
+// formatHintIfTimed is for a hint to give a step a time.
+func (p *parser) formatHintIfTimed(step int) string {
+	if !p.format2 || step >= len(p.written.steps()) {
+		return ""
+	}
+	return p.formatHintIf(withTimes(p.written, []impliedTime{{step: step, text: "0h"}}))
+}
+
+// formatHintIfAdded is for a hint to add a top-level key.
+func (p *parser) formatHintIfAdded(key string) string {
+	if p.written == nil || p.written.hasField(key) {
+		return ""
+	}
+	return p.formatHintIf(p.written.with(key, &node{kind: mapping, pos: p.written.pos}))
+}
+
+// addFormatHint extends the hint of a misspelled key whose correction would select format 1.
+func addFormatHint(lines []string, problems []Problem) {
+	i := slices.IndexFunc(problems, func(x Problem) bool {
+		return x.Corrected != "" && slices.Contains([]string{"at", "when", "plans", "procedure"}, x.Meant)
+	})
+	isFormat1 := func(lines []string) bool { return guessesFormat1(Locate("", []byte(strings.Join(lines, "\n"))).root) }
+	if i >= 0 && !isFormat1(lines) && isFormat1(correctedLines(lines, problems)) {
+		problems[i].Hint += ` (then also add "format: 2" at the top level)`
+	}
 }

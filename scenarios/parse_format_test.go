@@ -46,3 +46,27 @@ func TestFailedStandsInAConditionUnlessAStageHasThatName(t *testing.T) {
 		t.Errorf("with such a stage: got %v", c)
 	}
 }
+
+func TestAHintThatWouldSwitchTheFormatKeepsIt(t *testing.T) {
+	const (
+		vote, plans = "procedure: {window: 5d} | ", "plans: {p: {terms: {x: 1}}} | "
+		proposal    = " | - {propose: p, by: a}"
+	)
+	for file, want := range map[string]bool{
+		vote + plans + "script: | - {when: p, crash: a}" + proposal:          true,
+		vote + plans + "script: | - {at: 1d..2d, crash: a}" + proposal:       true,
+		vote + plans + "script: | - {crash: a, for: 20s}" + proposal:         true,
+		vote + plans + "script: | - {whenn: p, propose: p, by: a}":           true,
+		vote + "script: | - {at: 1d, propose: p, based_on: q, by: a}":        true,
+		"window: 9d | " + plans + "script: | - {at: 1d, propose: p, by: a}":  true,
+		plans + "script: | - {crash: a, for: 20s}" + proposal:                false,
+		vote + "script: | - {crash: a, for: 20s}" + proposal:                 false,
+		vote + plans + "script:" + proposal + " | - {time: day 2, crash: a}": false,
+		"format: 2 | " + vote + "script: | - {when: p, crash: a}" + proposal: false,
+	} {
+		_, err := Parse("-", []byte(twinFile(file)))
+		if err == nil || strings.Contains(err.Error(), `"format: 2"`) != want {
+			t.Errorf("%s: got %v", file, err)
+		}
+	}
+}

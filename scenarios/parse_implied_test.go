@@ -116,8 +116,6 @@ func TestWhatIsNotObviousIsRefusedOnItsLine(t *testing.T) {
 		{proposal + "- {crash: a, for: 20s} | " + vote, `add "at: day 1 00:01"`},
 		{"procedure: {window: 30s} | " + proposal + vote, `add "at: day 1"`},
 		{proposal + "- {at: day 5 23:59, crash: c} | " + vote, "ends at day 6"},
-		{proposal + "- {at: day 12, consent: p, by: b}", "procedure: {rule: unanimous, window: 12d}"},
-		{proposal + "- {when: {recorded: proposal}, after: 6d, consent: p, by: b}", "default voting window"},
 		{proposal + "- {after: 1d, consent: p, by: b}", `"after" requires "when"`},
 		{proposal + "- {propose: p, set: {x: 2}, by: b}", "{amend: p, set: {x: 2}, by: b}"},
 		{proposal + "- {propose: q, lasts: [], by: b}", "lasts"},

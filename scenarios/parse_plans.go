@@ -83,7 +83,7 @@ func (p *parser) procedureOf(plan value) string {
 		name = names[0]
 	case len(names) == 0:
 		keys := value{node: filledFrom(plan.node, p.whole.node)}.only([]string{"members", "rule", "window", "silence", "veto"})
-		hint := "add one at the top level: procedure: " + p.suggestProcedure(keys)
+		hint := "add one at the top level: procedure: " + p.suggestProcedure(keys) + p.formatHintIfAdded("procedure")
 		p.problem(v.pos, v.path, hint, "the plan needs a procedure, but none is defined")
 	default:
 		p.reject(v, "missing procedure for this plan; choose %s", joinWords(names, "or"))

@@ -64,11 +64,11 @@ func (p *parser) timeToFollow(above, next value) terms.Duration {
 	switch last := &s.Script[len(s.Script)-1]; {
 	case above.has("when"):
 		same := strings.Join(namesOf(above.only([]string{"at", "when", "after"}).entries, (*entry).pair), ", ")
-		hint := `add a time, such as "at: day 3", or repeat the condition: ` + same
+		hint := `add a time, such as "at: day 3", or repeat the condition: ` + same + p.formatHintIfTimed(len(s.Script))
 		p.problem(next.pos, path, hint, "the step needs a time, because the step above waits for a condition")
 	case last.At == nil: // it has a mistake
 	case last.IsDrawn():
-		hint := "to run it after that step, add at: " + s.WriteTime(last.At.Max+pace)
+		hint := "to run it after that step, add at: " + s.WriteTime(last.At.Max+pace) + p.formatHintIfTimed(len(s.Script))
 		p.problem(next.pos, path, hint, "the step needs a time, because the step above has a random time")
 	default:
 		return last.At.Min
@@ -99,6 +99,7 @@ func (p *parser) checkPace() {
 		next, _ := slices.BinarySearch(ends, t.since+1)
 		if step := &s.Script[t.step]; next < len(ends) && ends[next] <= step.At.Min {
 			hint := fmt.Sprintf(`add "at: %s" to run it before that end, or a later time`, s.WriteTime(s.Script[t.step-1].At.Min))
+			hint += p.formatHintIfTimed(t.step)
 			p.problem(step.Pos, fmt.Sprintf("script[%d]", t.step), hint, `the step needs a time, because it would run `+
 				`a minute after the step above, and a vote's "window" or a fault's "for" ends at %s`, s.WriteTime(ends[next]))
 			return

@@ -74,7 +74,6 @@ script:
 func TestEachHintLeadsOut(t *testing.T) {
 	const text, limit = "terms: {buffer: 20 km, monitors: UN}", "[{north: {policy: {needs: %s}}},"
 	for _, x := range [][]string{ // a part of shortFile, the mistake in its place, and the cures
-		{shortProcedure, "#\n", "#", "procedure: {rule: unanimous, window: 10d}"},
 		{shortProcedure, "procedure: 2/3\n", "procedure: 2/3", "procedure: {rule: 2/3, window: 10d}"},
 		{"procedure:", "procedures:", "procedures: {rule", "procedure: {rule"},
 		{shortProcedure, "procedure: {a: {rule: 2/3}}\n", "procedure: {a", "procedures: {a"},

@@ -55,6 +55,7 @@ func withTriedGuesses(file string, src []byte, lines []string, wrong *Errors) er
 		})
 		errors.As(err, &wrong) // a guess never makes a mistake, so the file still has some
 	}
+	addFormatHint(lines, wrong.Problems)
 	for i := range wrong.Problems {
 		x := &wrong.Problems[i]
 		if slices.ContainsFunc(left, func(y Problem) bool { return y.Pos.Line == x.Pos.Line }) {
@@ -64,14 +65,19 @@ func withTriedGuesses(file string, src []byte, lines []string, wrong *Errors) er
 	return wrong
 }
 
-// problemsIfCorrected reads a file with the corrected lines of its problems. It returns nil if there are none.
-func problemsIfCorrected(lines []string, problems []Problem) []Problem {
+func correctedLines(lines []string, problems []Problem) []string {
 	corrected := slices.Clone(lines)
 	for _, x := range problems {
 		if x.Corrected != "" {
 			corrected[x.Pos.Line-1] = strings.Replace(x.Line, strings.TrimSpace(x.Line), x.Corrected, 1)
 		}
 	}
+	return corrected
+}
+
+// problemsIfCorrected reads a file with the corrected lines of its problems. It returns nil if there are none.
+func problemsIfCorrected(lines []string, problems []Problem) []Problem {
+	corrected := correctedLines(lines, problems)
 	if slices.Equal(corrected, lines) {
 		return nil
 	}

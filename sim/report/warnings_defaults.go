@@ -41,6 +41,15 @@ func UsesOldDefaults(s *scenarios.Scenario, file []byte) bool {
 	return surprise.CanHaveTwin(s, scenarios.Locate(s.File, file))
 }
 
+// guessedFormat says that a file is read as format 1 although it does not ask for that. For any other file, it is "".
+func (r *Run) guessedFormat() string {
+	if r.Source == "" || r.party != "" || r.Scenario.AnswersKeepText { // only format 2 sets that
+		return ""
+	}
+	_, isChosen := scenarios.Locate(r.Scenario.File, []byte(r.Source)).At("format")
+	return only(!isChosen, `read as format 1 (older defaults), because it has no "format" line`)
+}
+
 // changeOf says how a plan differs from what the present defaults make of it, or returns "".
 func changeOf(old, now Words, a, b *terms.PlanView) string {
 	outcome := func(v *terms.PlanView) string {

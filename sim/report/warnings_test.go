@@ -81,7 +81,7 @@ func TestEachStepIsAccountedFor(t *testing.T) {
 			"adopted\n8: .*extend: truce.*", ""},
 		"a no to an extension":        {all, both + "; at: 4d, extend: truce, by: north; at: 5d, object: truce, by: south", "", "adopted", ""},
 		"a no after the adoption":     {all, both + "; at: 9d, veto: truce, by: south", "", "adopted\n7: .*no effect.*", ""},
-		"a late answer":               {all, "at: 6d, consent: truce, by: south", "", "lapsed\n6: .*refused.* 5d", ""},
+		"a late answer":               {all, "at: 6d, consent: truce, by: south", "", "lapsed\n6: .*refused.* 5d, or set .window: 7d.*", ""},
 		"an expected refusal":         {all, "at: 6d, consent: truce, by: south", "expect: {refused: consent}\n", "lapsed", ""},
 		"an answer before a proposal": {all, "at: 1d, consent: pause, by: south", "", "lapsed\n6: .*is: open}.*", ""},
 		"the cause":                   {all, "at: 1d, isolate: south, for: 9d; " + both, "", "lapsed", ""},

@@ -35,6 +35,9 @@ func (f *finder) checkMove(step int, item *sim.Item) {
 			x.Kind = Outrun
 		}
 	}
+	if x.Kind == ClosedEarly || x.Kind == TooLate {
+		x.AllHadVoted, x.lacksTime = v.wasLostByLastAnswer(), f.lacksTime(step, m, v)
+	}
 	x.Expected = f.expectsNoEffect(&m.Move) || f.isCause(m)
 	x.Expected = x.Expected || x.Kind == Outrun && f.expectsOutcome(m.Plan, terms.Adopted)
 	x.Expected = x.Expected || m.Code == "" && f.expectsRecord(&m.Move)
@@ -62,7 +65,7 @@ func (f *finder) kindOfRefusal(item *sim.Item, v *vote) Kind {
 		return Unproposed
 	case !isOver || m.Code == terms.RefusedVersion:
 		return Refused
-	case v.closing == terms.ClosedAllSpoken && v.ended.Kind == terms.EventDecided && v.opened.Until != 0 && v.hadTimeFor(m):
+	case v.wasLostByLastAnswer() && v.hadTimeFor(m):
 		return ClosedEarly
 	}
 	return TooLate

@@ -21,7 +21,7 @@ const (
 	Refused     Kind = iota // for a reason that has no kind of its own
 	NoPower                 // a member vetoed, but the rule gives it no veto
 	Outrun                  // the others passed the vote before an answer that came inside the window
-	ClosedEarly             // refused inside the window, since the last answer had closed a lost vote
+	ClosedEarly             // refused before any deadline, since the last answer had closed a lost vote
 	TooLate                 // refused, since the vote was over
 	Unproposed              // refused, since the plan was not proposed yet
 	NotFirst                // refused, since another capital of the step had made the text
@@ -71,7 +71,12 @@ type Surprise struct {
 	Ended     terms.Instant // when that vote ended; 0 if it is open
 	IsAdopted bool          // for a refused move: the plan was adopted by then
 
-	Needed terms.Duration // for NoWindow: a window in which all moves are in time; for CutShort: a horizon
+	// Needed is a horizon for CutShort. For NoWindow, ClosedEarly and TooLate, it is a window in which all moves
+	// are in time, or 0 if another window would not help.
+	Needed terms.Duration
+
+	AllHadVoted bool // for ClosedEarly and TooLate: the last answer had closed a lost vote
+	lacksTime   bool // see chooseWindows
 }
 
 // Find returns the surprises of a run in the order of the script, and then those of votes.
@@ -81,6 +86,7 @@ func Find(s *scenarios.Scenario, r *sim.Report, accounts func() []*account.Plan)
 	f.items = map[scenarios.Position][]*sim.Item{}
 	f.preempted = Preemptions(r)
 	f.reported = map[incident]bool{}
+	f.delays = map[*terms.Stage]terms.Duration{}
 	f.expected = (&scenarios.Expectation{All: s.Expect}).Leaves()
 	f.steps = map[scenarios.Position]int{}
 	for i := range s.Script {
@@ -89,6 +95,7 @@ func Find(s *scenarios.Scenario, r *sim.Report, accounts func() []*account.Plan)
 	for i := range r.Timeline {
 		f.take(&r.Timeline[i])
 	}
+	f.chooseWindows()
 	if r.ProgramFailed() { // the report says that the rest was not played
 		return f.found
 	}
@@ -123,9 +130,13 @@ type finder struct {
 
 	reported  map[incident]bool
 	preempted map[*sim.Played]Ballot
+	delays    map[*terms.Stage]terms.Duration // the longest in each stage: see noteDelay
 }
 
 func (f *finder) take(item *sim.Item) {
+	if item.Kind == sim.ItemMove && item.Move != nil {
+		f.noteDelay(item)
+	}
 	for i := range item.Events {
 		f.plan(item.Events[i].Plan).follow(&item.Events[i])
 	}
@@ -220,7 +231,8 @@ func (f *finder) checkOpen(v *terms.PlanView) {
 	}
 	x := f.about(v.ID, p.latest())
 	x.Step, x.Expected = -1, f.expectsOutcome(v.ID, terms.Open)
-	x.Kind, x.Needed = NoWindow, wholeDaysOver(p.lastMove.Sub(p.votes[0].opened.Time))
+	longest := max(p.lastMove.Sub(p.votes[0].opened.Time), f.delays[x.VotingStage()])
+	x.Kind, x.Needed = NoWindow, wholeDaysOver(longest)
 	if v.Closes != 0 {
 		x.Kind, x.Needed = CutShort, wholeDaysOver(v.Closes.Sub(f.scenario.Start))
 	}
