@@ -19,13 +19,14 @@ type Errors struct {
 	More     bool // reading stopped because there were too many problems
 }
 
-// Error writes every problem with its place, its line and a caret under the column.
+// Error writes every problem with its place, its line and a caret under the column. If a step or
+// an expectation is unknown, its part of the [CheatSheet] follows.
 func (e *Errors) Error() string {
 	parts := namesOf(e.Problems, func(p *Problem) string { return p.String() })
 	if e.More {
 		parts = append(parts, "too many errors; fix these to see the rest")
 	}
-	return strings.Join(parts, "\n")
+	return strings.Join(parts, "\n") + sheetFor(e.Problems)
 }
 
 // firstProblem returns the first problem as an error of one line. It is for texts that do not come

@@ -185,6 +185,16 @@ func (f *longForm) isNew(written *node) bool {
 	return proposes
 }
 
+// repeatsDefinition reports whether a key of a proposal has the value that its plan has already.
+func (p *parser) repeatsDefinition(plan *Plan, e entry) bool {
+	for _, written := range p.whole.field("plans").pairs() {
+		if defined := written.value.field(keyInPlan(e.key)); defined != nil && planKey(written.key) == planKey(plan.ID) {
+			return defined.saysSame(e.value)
+		}
+	}
+	return false
+}
+
 // checkRedefinition refuses the keys of a plan that are left in a proposal, because the plan is defined elsewhere.
 func (p *parser) checkRedefinition(step value) {
 	plan := p.scenario.Plan(step.at("propose").text)
@@ -193,7 +203,9 @@ func (p *parser) checkRedefinition(step value) {
 			continue
 		}
 		hint := "move it into that definition: " + e.pair()
-		if e.key == "set" || e.key == "terms" {
+		if p.repeatsDefinition(plan, e) {
+			hint = fmt.Sprintf("remove %q from this step, since that definition says the same", e.key)
+		} else if e.key == "set" || e.key == "terms" {
 			hint = fmt.Sprintf("move the terms into that definition, or change them in a later step: {amend: %s, set: %s, by: %s}",
 				WriteText(plan.ID), e.value.asTyped(), step.at("by").asTyped())
 		}

@@ -62,13 +62,10 @@ func TestAVoteIsOfferedEveryPosition(t *testing.T) {
 	_, inFile := Parse("-", []byte(shortFile+"  - {at: 1d, vote: truce, by: north}\n"))
 	_, typed := NewWords(&s.Charter, s.Plans).Move("", "north", "{vote: truce}")
 	for _, err := range []error{inFile, typed} {
-		got := fmt.Sprint(err)
+		got, _, _ := strings.Cut(fmt.Sprint(err), "\n\n") // without the cheat sheet
 		if !strings.Contains(got, `"consent", "object", "abstain" or "veto"`) || strings.Contains(got, "veto: truce") {
 			t.Errorf("got %s", got)
 		}
-	}
-	if !containsInOrder(strings.ReplaceAll(fmt.Sprint(inFile), "\n    ", "|"), "no move or fault| … |moves: propose, … |faults: cut,") {
-		t.Errorf("the moves and the faults need a line each:\n%v", inFile)
 	}
 }
 

@@ -80,6 +80,28 @@ func (n *node) with(key string, v *node) *node {
 	return &c
 }
 
+// isImplied reports whether [node.with] has added a field. In the file, a key and its value have different positions.
+func (n *node) isImplied(key string) bool {
+	i := n.fieldIndex(key)
+	return i >= 0 && n.entries[i].pos == n.entries[i].value.pos
+}
+
+// saysSame reports whether two nodes differ at most in case, in spaces and in the order of their keys.
+func (n *node) saysSame(other *node) bool {
+	plain := func(n *node) []string {
+		parts := []string{n.yaml()}
+		if n.kind == mapping {
+			parts = namesOf(n.entries, (*entry).pair)
+		}
+		for i, part := range parts {
+			parts[i] = strings.ToLower(strings.ReplaceAll(part, " ", ""))
+		}
+		slices.Sort(parts)
+		return parts
+	}
+	return slices.Equal(plain(n), plain(other))
+}
+
 // asTyped is like [node.yaml], but adds and removes no quotes without need, since they can decide the kind of a term.
 func (n *node) asTyped() string {
 	switch {

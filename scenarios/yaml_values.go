@@ -105,7 +105,7 @@ func (p *parser) checkMapping(v value, what string, known []string) {
 			continue
 		}
 		hint, meant := p.suggest(key, known), p.guess(key, known)
-		if meant != "" && v.has(v.writtenKey(meant)) {
+		if meant != "" && v.has(v.writtenKey(meant)) && !v.isImplied(meant) {
 			hint, meant = hint+" That key is already set, so remove one of the two", ""
 			delete(p.meant, e.pos)
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/commands/scenariocmd"
 	"github.com/parley-sim/parley/cmd/internal/commands/teachcmd"
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/scenarios"
 )
 
 const movesHelp = `A move is an action that a capital submits to the record, such as a proposal
@@ -120,6 +121,7 @@ Usage: parley COMMAND [options]
 Get started:
   parley run march-truce       run a built-in scenario
   parley new talks.yaml        create your own
+  parley help scenario         print a cheat sheet for scenario files
 `)
 	for _, g := range groups {
 		b.WriteString("\n" + g.overview())
@@ -145,6 +147,9 @@ func (g group) overview() string {
 func topic(e *console.Env, args []string) string {
 	if len(args) != 2 || !slices.Contains(cmdline.HelpWords, args[0]) {
 		return ""
+	}
+	if args[1] == "scenario" {
+		return scenarios.CheatSheet()
 	}
 	if args[1] == "all" {
 		var sections []string

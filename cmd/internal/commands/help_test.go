@@ -11,11 +11,11 @@ import (
 func TestFirstHelp(t *testing.T) {
 	t.Parallel()
 	help := parley(t, 0, "help")
-	if rows := strings.Count(help, "\n"); rows > 55 {
-		t.Errorf("the help takes %d rows, want at most 55:\n%s", rows, help)
+	if rows := strings.Count(help, "\n"); rows > 58 {
+		t.Errorf("the help takes %d rows, want at most 58:\n%s", rows, help)
 	}
 	app := App(&console.Env{})
-	wanted := []string{"Get started: parley run march-truce", `"parley help moves"`}
+	wanted := []string{"Get started: parley run march-truce", "parley help scenario", `"parley help moves"`}
 	for _, name := range []string{"propose", "amend", "consent", "object", "veto"} {
 		wanted = append(wanted, name+" "+app.Command(name).Usage)
 	}

@@ -14,7 +14,7 @@ expect:
   - {leader: ankara} # error: expect[12].leader: ankara is a Raft non-voter
   - {elections: 3..1} # error: expect[13].elections: invalid range: 3 is greater than 1
   - {elections: some} # error: expect[14].elections: "some" is not a whole number
-  - {outcom: adopted} # error: expect[15]: incomplete expectation; add a term or one of these keys: refused, recorded … did you mean "outcome"?
+  - {outcom: adopted} # error: expect[15]: unknown expectation "outcom"; use a term or one of these keys: refused, recorded … did you mean "outcome"?
   - {version: 1} # error: expect[16]: incomplete expectation; add a term or one of these keys: refused, recorded, pledged
   - {leader: kyiv, elections: 1} # error: expect[17]: cannot test both "leader" and "elections" in one mapping
   - {leader: kyiv, at: 1d..2d} # error: an expectation needs a single time, not a range

@@ -15,7 +15,7 @@ script:
   - {at: 0h, propose: peace, by: kyiv, saying: Peace, at last, after all} # error: script[0].saying: a comma ends the value … quote values that contain a comma: saying: "Peace, at last, after all"
   - {at: 0h, consent: peace, by: kyiv, saying: “Yes”, we do} # error: quote values that contain a comma: saying: "“Yes”, we do"
   - {at: 03/04/2025, say: x, by: kyiv} # error: "03/04/2025" is ambiguous; use 2025-04-03 for 3 April or 2025-03-04 for 4 March
-  - {at: 1d, sign: peace, by: kyiv} # error: the step has no move or fault … did you mean "consent"?
+  - {at: 1d, sign: peace, by: kyiv} # error: unknown step "sign" … did you mean "consent"?
 expect:
   - {plan: peace, outcome: signed} # error: did you mean "adopted"?
 ---

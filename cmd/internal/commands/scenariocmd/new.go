@@ -45,6 +45,7 @@ func writeStarter(e *console.Env, name string) error {
 	if err := console.WriteNew(name, scenarios.Starter); err != nil {
 		return console.Usagef("%v", err)
 	}
-	const next = "Created %s. Run it, or edit it in the browser:\n  parley run %[1]s\n  parley edit %[1]s\n"
+	const next = "Created %s. Run it, or edit it in the browser:\n  parley run %[1]s\n  parley edit %[1]s\n" +
+		"For a cheat sheet of what the file can say:\n  parley help scenario\n"
 	return e.Print(next, child.Quote(name))
 }
