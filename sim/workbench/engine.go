@@ -279,6 +279,7 @@ var blank string
 // List has the files with which a user can begin.
 type List struct {
 	Starter string `json:"starter"` // the file that parley new writes
+	Sheet   string `json:"sheet"`   // the cheat sheet for scenario files
 
 	New       Example     `json:"new"` // the file for a new scenario
 	Examples  []Example   `json:"examples"`
@@ -324,7 +325,7 @@ func list() (*List, error) {
 		return nil, err
 	}
 	l := &List{New: Example{ID: "new", Title: "New", Sentence: "Create your own plan using a form.", Symbol: None, Text: blank}}
-	l.Starter = scenarios.Starter
+	l.Starter, l.Sheet = scenarios.Starter, scenarios.CheatSheet()
 	for _, exercise := range all {
 		l.Exercises = append(l.Exercises, show(exercise, lesson.NewWork(exercise, time.Time{})))
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 
@@ -81,4 +82,15 @@ func TestReactions(t *testing.T) {
 	enter(p, "after", "36h"+kb.Enter, "after: 36h, amend")
 	p.Await(`/Day 3.*12:00/.test(document.querySelector(".step-form").textContent)`)
 	enter(p, "after", kb.Backspace+kb.Enter, "by: birch}, amend")
+}
+
+func TestTheCheatSheetIsShownWithTheText(t *testing.T) {
+	p, _ := openRun(t, scenarios.Starter)
+	click(p, ".bar .edit")
+	click(p, ".cheat-sheet summary")
+	p.Await(`[".cheat-sheet pre", ".cm-content"].every((part) => document.querySelector(part).checkVisibility())`)
+	if got := browser.Eval[string](p, `document.querySelector(".cheat-sheet pre").textContent`); got != scenarios.CheatSheet() {
+		t.Errorf("the editor shows another sheet:\n%s", got)
+	}
+	p.MustBeAccessible("the cheat sheet")
 }
