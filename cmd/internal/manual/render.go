@@ -7,6 +7,7 @@ import (
 	"html/template"
 	"io/fs"
 	"path"
+	"regexp"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
@@ -27,12 +28,27 @@ func (s *pageSet) render(p *page) error {
 	for _, h := range all[*ast.Heading](p.tree) {
 		h.Level = min(h.Level+1, 6) // the manual's own title is the only one of level 1
 	}
+	p.keepFolds()
 	var out bytes.Buffer
 	if err := markdown.Renderer().Render(&out, p.source, p.tree); err != nil {
 		return err
 	}
 	p.HTML = template.HTML(scrollable.Replace(out.String()))
 	return nil
+}
+
+// foldTags matches the start or the end of a folded block.
+var foldTags = regexp.MustCompile(`^(<details>\s*<summary>[^<>]*</summary>|</details>)\s*$`)
+
+// keepFolds lets the tags of folded blocks through. goldmark drops all other HTML.
+func (p *page) keepFolds() {
+	for _, block := range all[*ast.HTMLBlock](p.tree) {
+		if tags := block.Lines().Value(p.source); foldTags.Match(tags) {
+			kept := ast.NewString(tags)
+			kept.SetCode(true)
+			block.Parent().ReplaceChild(block.Parent(), block, kept)
+		}
+	}
 }
 
 // scrollable lets what is too wide for a phone scroll by itself, also by keys.
