@@ -124,6 +124,30 @@ func sortProblems(problems []Problem) []Problem {
 	})
 }
 
+// FoldWarnings keeps only the first of the warnings that give the same advice.
+// Its [Problem.String] then names the lines of all of them.
+func FoldWarnings(all []Problem) (folded []Problem) {
+	keyOf := func(p Problem) [3]string { return [3]string{p.File, cmp.Or(p.advice, p.Text), p.Hint} }
+	linesOf := map[[3]string][]string{}
+	for _, p := range all {
+		key := keyOf(p)
+		if linesOf[key] == nil {
+			folded = append(folded, p)
+		}
+		linesOf[key] = append(linesOf[key], strconv.Itoa(p.Pos.Line))
+	}
+	for i, p := range folded {
+		places := linesOf[keyOf(p)]
+		switch lines := slices.Compact(places); {
+		case len(lines) > 1:
+			folded[i].footer += "\n    this advice applies to lines " + strings.Join(lines, ", ")
+		case len(places) > 1:
+			folded[i].footer += fmt.Sprintf("\n    this advice applies to %d places on this line", len(places))
+		}
+	}
+	return folded
+}
+
 // maxListed is the number of words after which a list in a message is shortened.
 const maxListed = 20
 

@@ -307,7 +307,7 @@ func (p *parser) warnOfLostZeros(t *inferred) {
 	for _, v := range t.values {
 		n, _ := ReadNumber(v.text) // it has given the term its kind
 		if strings.Contains(v.text, ".") && strings.HasSuffix(v.text, "0") && v.text != WriteNumber(n) {
-			p.doubt(v, "%s is read as the number %s; if it is a name, quote it: %[1]q", v.text, n)
+			p.doubtNotation(v, "%s is read as the number %s; if it is a name, quote it: %[1]q", v.text, n)
 		}
 	}
 }

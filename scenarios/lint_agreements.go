@@ -13,7 +13,11 @@ import (
 func (p *linter) lintAgreement(plan *Plan, v value, hasEnd bool) {
 	d := &plan.Draft
 	if len(d.Terms) == 0 && d.Title == "" {
+		before := len(p.warnings)
 		p.warn(v.atKey(), "the plan has no terms and no title; add at least one of them")
+		if len(p.warnings) > before {
+			p.warnings[before].Cosmetic = len(d.Replaces) == 0 // otherwise it ends the terms of another plan
+		}
 	}
 	p.lintDuration(d, v, hasEnd)
 	reported := slices.ContainsFunc(p.scenario.Script, func(s Step) bool {

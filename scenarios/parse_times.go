@@ -41,7 +41,7 @@ func (p *parser) duration(v value) terms.Duration { return p.length(v).Nominal()
 func (p *parser) length(v value) terms.Duration {
 	d := parseWord(p.reader, v, spelling.Length)
 	if n := spelling.Minutes(v.text); n > 0 && p.couldBeMonths(v, n) {
-		p.doubt(v, `"m" means minutes, so %dm is read as %s; use %[1]dmin if that is intended, or %[1]dmo for months`, n, d.Words())
+		p.doubtNotation(v, `"m" means minutes, so %dm is read as %s; use %[1]dmin if that is intended, or %[1]dmo for months`, n, d.Words())
 	}
 	if !isClassTime(v) {
 		p.noteSeconds(d.Nominal())
@@ -114,7 +114,7 @@ func (p *parser) date(v value) (at terms.Instant, isDay bool) {
 	if err != nil {
 		p.reject(v, "%v", err)
 	} else if spelling.FromTo(v.text) {
-		p.doubt(v, `the end of %s is read as a UTC offset, giving %s; `+
+		p.doubtNotation(v, `the end of %s is read as a UTC offset, giving %s; `+
 			`use a single time instead of a range, or put "UTC" before the offset`, quote(v.text), p.local(at))
 	}
 	p.noteSeconds(terms.Duration(at.Time().Second()))

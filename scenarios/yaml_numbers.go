@@ -92,7 +92,7 @@ func (p *reader) amount(t *terms.Term, v value) terms.Number {
 	// Somebody who writes 12.000 for a term that ends at 10000 more likely forgot the range than meant 12.
 	large := t.ID != "" && (t.Max >= 1000*terms.One || n%terms.One == 0)
 	if doubtful && n != 0 && (t.Min == t.Max || other >= t.Min && other <= t.Max || large) {
-		p.doubt(v, "the dot in %s is read as a decimal point; use %s if that is intended, or %s if not",
+		p.doubtNotation(v, "the dot in %s is read as a decimal point; use %s if that is intended, or %s if not",
 			v.text, WriteNumber(n), other)
 	}
 	return n
@@ -106,7 +106,7 @@ func (p *reader) warnOfList(t *terms.Term, v value, read terms.Value) {
 		return isDigits(digits) && err == nil && (digits == "0" || digits[0] != '0') && t.Fault(terms.Quantity(n)) == ""
 	}
 	if t.Kind == terms.KindQuantity && b != "" && allowed(a) && allowed(b) {
-		p.doubt(v, "the comma in %s is read as a decimal separator; use %s if that is intended, or [%s, %s] for a list",
+		p.doubtNotation(v, "the comma in %s is read as a decimal separator; use %s if that is intended, or [%s, %s] for a list",
 			v.text, WriteNumber(read.Quantity), a, b)
 	}
 }

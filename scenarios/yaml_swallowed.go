@@ -16,6 +16,15 @@ func (p *reader) doubt(v value, format string, args ...any) {
 	p.doubtAt(v.pos, v.path, format, args...)
 }
 
+// doubtNotation is like [reader.doubt], for a way to write a value. One example explains all: see [FoldWarnings].
+func (p *reader) doubtNotation(v value, format string, args ...any) {
+	before := len(p.warnings)
+	p.doubt(v, format, args...)
+	if len(p.warnings) > before {
+		p.warnings[before].advice = format
+	}
+}
+
 // doubtAt is like [reader.doubt], for any place. Other warnings cannot crowd these out.
 func (p *reader) doubtAt(pos Position, path, format string, args ...any) {
 	if len(p.warnings) < 2*maxProblems {
@@ -94,7 +103,7 @@ func cutOff(v *yamltree.Node) string {
 // warnOfHash warns of words such as Checkpoint #4, of which YAML takes the end for a comment.
 func (p *reader) warnOfHash(v value) {
 	if v.cut != "" && v.text != "" {
-		p.doubt(v, "# starts a comment, so this is read as %s; to include the rest, quote it: %q", quote(v.text), v.text+v.cut)
+		p.doubtNotation(v, "# starts a comment, so this is read as %s; to include the rest, quote it: %q", quote(v.text), v.text+v.cut)
 	}
 }
 

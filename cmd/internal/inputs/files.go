@@ -83,7 +83,7 @@ func Load(e *console.Env, names ...string) ([]*Source, error) {
 			wrong.Files = append(wrong.Files, report.Unplayed{Name: name, Err: err})
 			continue
 		}
-		for _, w := range s.Warnings {
+		for _, w := range scenarios.FoldWarnings(s.Warnings) {
 			if w.Misread {
 				e.PrintErr("warning: %s", w)
 			}

@@ -81,7 +81,7 @@ func check(e *console.Env, name string, quiet bool) (result map[string]any, summ
 			say("%s: capitals.%s.policy.program: %v", s.File, id, err)
 		}
 	}
-	for _, w := range s.Warnings {
+	for _, w := range scenarios.FoldWarnings(s.Warnings) {
 		say("warning: %s", w)
 	}
 	if len(wrong) == 0 {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/inputs"
@@ -20,6 +21,7 @@ const mostWarnings = 3
 
 // printWarnings prints the first of a file's warnings, since one of them can explain a failed expectation.
 func printWarnings(e *console.Env, run *report.Run, all []scenarios.Problem) {
+	all = scenarios.FoldWarnings(slices.DeleteFunc(all, func(w scenarios.Problem) bool { return w.Cosmetic }))
 	file, shown := run.Scenario.File, min(len(all), mostWarnings)
 	if run.Vote != nil { // parley check would list the warnings about the file's own vote
 		shown = len(all)
@@ -40,18 +42,53 @@ func printSurprises(ctx context.Context, e *console.Env, s *inputs.Source, run *
 	if w := report.OldDefault(ctx, run, s.Text); w != nil {
 		all = append(all, *w)
 	}
-	for _, w := range all {
-		printWarning(e, s.File, w)
+	for _, alike := range groupWarnings(all, func(w report.Warning) string { return w.Cure }) {
+		printWarning(e, s.File, alike...)
 	}
 	return slices.DeleteFunc(untold, func(w scenarios.Problem) bool { return w.Misread })
 }
 
-func printWarning(e *console.Env, file string, w report.Warning) {
-	where := fmt.Sprintf("%s:%d", file, w.Line)
-	if w.Line == 0 {
-		where = "--with"
+// groupWarnings groups the warnings that have the same key, in the order of their first appearance.
+func groupWarnings(all []report.Warning, key func(report.Warning) string) (groups [][]report.Warning) {
+	for _, w := range all {
+		i := slices.IndexFunc(groups, func(g []report.Warning) bool { return key(g[0]) == key(w) })
+		if i < 0 {
+			i, groups = len(groups), append(groups, nil)
+		}
+		groups[i] = append(groups[i], w)
 	}
-	e.PrintErr("warning: %s: %s\n    %s", where, w.Text, w.Cure)
+	return groups
+}
+
+// printWarning prints warnings that have the same cure: each different text once, and then the cure.
+func printWarning(e *console.Env, file string, alike ...report.Warning) {
+	var told []string
+	for _, same := range groupWarnings(alike, func(w report.Warning) string { return w.Text }) {
+		where := fmt.Sprintf("%s:%d", file, same[0].Line)
+		if same[0].Line == 0 {
+			where = "--with"
+		}
+		told = append(told, fmt.Sprintf("warning: %s: %s%s", where, same[0].Text, otherPlaces(same)))
+	}
+	e.PrintErr("%s\n    %s", strings.Join(told, "\n"), alike[0].Cure)
+}
+
+// otherPlaces says where else the first of some warnings applies: " (also line 7 and line 9)". It can return "".
+func otherPlaces(same []report.Warning) string {
+	var places []string
+	for _, w := range same {
+		switch w.Line {
+		case same[0].Line:
+		case 0:
+			places = append(places, "--with")
+		default:
+			places = append(places, fmt.Sprint("line ", w.Line))
+		}
+	}
+	if places == nil {
+		return ""
+	}
+	return " (also " + text.Join(slices.Compact(places), "and") + ")"
 }
 
 // printOldDefault gives the warning of parley run about "format: 2", for a command that prints no run.
