@@ -222,7 +222,9 @@ func TestThePictureTellsWhatTheRowsDo(t *testing.T) {
 	failing := play(t, "lost-veto.yaml", []byte(lostVeto+"expect: [{plan: truce, outcome: rejected}]\n"))
 	p := browser.Open(t, savePage(t, "", failing), 1280, 800, false)
 	for _, c := range []struct{ id, script, want string }{
-		{"", textsOf(".verdict .expected"), "Differs from the file's expectation"},
+		{"", textsOf(".verdict .expected"), "✗ Expectation not met"},
+		{"", `String(new Set([".expected.failed", ".verdicts .sign.no"]
+			.map((s) => getComputedStyle(document.querySelector(s)).backgroundColor)).size)`, "^1$"},
 		{"", `getComputedStyle(document.querySelector("rect.copy")).fillOpacity`, `^0\.[12]`},
 		{"", textsOf(".move title"), `Day 7 · 00:00 · Moscow vetoes v1 \(scheduled for day 4\) → REFUSED: the vote has closed, and .* stays adopted`},
 		{"korea-1953", textsOf("h1 b"), `^The armistice: adopted\. \| A peaceful settlement: rejected\.$`},

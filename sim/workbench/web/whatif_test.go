@@ -69,7 +69,7 @@ func TestDragEndOfPartition(t *testing.T) {
 			p.Mouse(input.DispatchMouseEventTypeMouseReleased, to)
 		}
 		awaitText(p, strings.Replace(text, "for: 4d", "for: 2d", 1))
-		p.Await(`/Differs from the file's expectation.*before your change: adopted/is.test(document.querySelector(".run-tab .verdict").innerText)`)
+		p.Await(`/Expectation not met.*before your change: adopted/is.test(document.querySelector(".run-tab .verdict").innerText)`)
 		p.Await(`document.querySelector(".change del").textContent + document.querySelector(".change ins").textContent === "4d2d"`)
 		click(p, ".change .btn")
 		awaitRun(p, "Adopted")

@@ -185,8 +185,8 @@ export class Column {
     const held = findings.filter((/** @type {{held: boolean}} */ finding) => finding.held).length;
     const holds = held === findings.length;
     this.expected.hidden = !findings.length || !isLast || (holds && !this.hooks.ondraw);
-    const failed = findings.length > 1 ? `${findings.length - held} of the file's ${findings.length} expectations` : "the file's expectation";
-    const words = holds ? `✓ ${held} of ${findings.length} expectations` : `Differs from ${failed}`;
+    const failed = findings.length > 1 ? `${findings.length - held} of ${findings.length} expectations` : "Expectation";
+    const words = holds ? `✓ ${held} of ${findings.length} expectations` : `✗ ${failed} not met`;
     this.expected.className = holds ? "badge expected" : "badge expected failed";
     setText(this.expected, this.expected.hidden ? "" : words);
   }
