@@ -210,6 +210,8 @@ func (sub *submitter) failTry(c *capital, p *pending, sent bool) {
 	}
 	if p.isTriedOnce() {
 		p.played.GivenUp, p.wasConnected = true, sub.machines.canRecord(c)
+		move := node.LogMove{Capital: c.id, Number: p.number, Verb: p.played.Verb, Plan: p.played.Plan}
+		p.played.UnloggedByLeader = sub.machines.watch.isUnloggedByLeader(move)
 		sub.moves.giveUp(c, p)
 	}
 }

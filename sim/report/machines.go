@@ -71,8 +71,13 @@ func nodeNotes(run *Run) (lines []Line) {
 	if r.Unsettled > 0 {
 		say("Parley timed out %s waiting for Raft to settle, and continued with the script.", text.Count(r.Unsettled, "time"))
 	}
-	if moves := w.outOfTries(r); moves != "" {
+	if moves := w.waitingMoves(r, ranOutOfTries); moves != "" {
 		say("Parley gave up on %s after repeated message losses. Another seed may give a different result.", moves)
+	}
+	if moves := w.waitingMoves(r, isUnloggedByLeader); moves != "" {
+		say(`No node stored %s, not even the leader that was cut off. `+
+			`To leave an uncommitted entry in its log, use "cut" with %s before the move, and isolate it afterwards.`,
+			moves, text.Unbroken(`"only: entries"`))
 	}
 	if r.NoQuorum || len(r.Voteless) > 0 {
 		say("%s", w.noQuorum(r))
@@ -104,11 +109,18 @@ func (w Words) noQuorum(r *sim.Report) string {
 	return "The run ended without a quorum, so no more moves could be committed." + technical
 }
 
-// outOfTries names the moves that were late or lost because their retries on lossy links ran out.
-func (w Words) outOfTries(r *sim.Report) string {
+// ranOutOfTries reports whether a move was late or lost because its retries on lossy links ran out.
+func ranOutOfTries(m *sim.Played) bool {
+	return m.OutOfTries && (!m.Fate.HasEnded() || m.Fate.Ended > m.Fate.Made)
+}
+
+func isUnloggedByLeader(m *sim.Played) bool { return m.UnloggedByLeader && !m.Fate.HasEnded() }
+
+// waitingMoves names the moves that were not recorded at once, and that pass a test.
+func (w Words) waitingMoves(r *sim.Report, passes func(*sim.Played) bool) string {
 	var moves []string
 	for _, it := range r.Timeline {
-		if m := it.Move; it.Kind == sim.ItemWaiting && m.OutOfTries && (!m.Fate.HasEnded() || m.Fate.Ended > m.Fate.Made) {
+		if m := it.Move; it.Kind == sim.ItemWaiting && passes(m) {
 			moves = append(moves, w.WhoseAmid(m.Capital)+" "+MoveNoun(&m.Move))
 		}
 	}

@@ -125,8 +125,8 @@ func TestShortAndVerbose(t *testing.T) {
 		t.Fatal(err)
 	}
 	run.Report, run.On, run.NoMachines = r, r.On, false
-	if got := text(t, run, report.Options{}); strings.Count(got, "\n") > 60 {
-		t.Errorf("the report has %d lines, want at most 60:\n%s", strings.Count(got, "\n"), got)
+	if got := text(t, run, report.Options{}); strings.Count(got, "\n") > 61 {
+		t.Errorf("the report has %d lines, want at most 61:\n%s", strings.Count(got, "\n"), got)
 	}
 	if got := text(t, run, report.Options{Width: 1000}); strings.Count(got, "The truce of London and Paris") != 1 {
 		t.Errorf("want the title of the plan once:\n%s", got)

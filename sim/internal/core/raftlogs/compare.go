@@ -1,6 +1,7 @@
 package raftlogs
 
 import (
+	"math"
 	"slices"
 
 	"github.com/parley-sim/parley/node"
@@ -93,4 +94,27 @@ func (k Known) Compare(logs []node.Log) (c Comparison, isCertain bool) {
 func (k Known) isOvertaken(e *node.LogEntry) bool {
 	overtakes := func(x terms.Entry) bool { return x.Index <= e.Index && x.RaftTerm > e.RaftTerm }
 	return slices.ContainsFunc(k.Record, overtakes)
+}
+
+// Latest returns the most up-to-date of the logs, of which there must be at least one.
+func (k Known) Latest() node.Log {
+	latest := k.Logs[0]
+	for _, l := range k.Logs[1:] {
+		isLater := l.LastIndex > latest.LastIndex
+		if c, _ := k.Compare([]node.Log{latest, l}); c.Conflict > 0 {
+			isLater = rankInConflict(&l) > rankInConflict(&latest)
+		}
+		if isLater {
+			latest = l
+		}
+	}
+	return latest
+}
+
+// rankInConflict is the Raft term of a log's last entry. A log that is only a snapshot is committed, and so ranks first.
+func rankInConflict(l *node.Log) uint64 {
+	if len(l.Entries) == 0 {
+		return math.MaxUint64
+	}
+	return l.Entries[len(l.Entries)-1].RaftTerm
 }

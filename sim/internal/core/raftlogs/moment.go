@@ -23,7 +23,19 @@ type Node struct {
 	before          struct{ applied, commit uint64 } // when it went down
 	snapshot        uint64
 	log             map[uint64]uint64 // the Raft term of each entry, by index
+	ledWhenCutOff   bool
 }
+
+// SetCutOff notes whether the node is unable to record a move.
+func (n *Node) SetCutOff(isCutOff bool) {
+	if !n.CutOff {
+		n.ledWhenCutOff = n.Role == "Leader"
+	}
+	n.CutOff = isCutOff
+}
+
+// IsCutOffLeader reports whether the node is cut off, and was the leader when that began. It may have stepped down since.
+func (n *Node) IsCutOffLeader() bool { return n.CutOff && n.ledWhenCutOff }
 
 // Moves returns how many moves the node has applied. One that is down keeps those that it had, unless its disk is lost.
 func (n *Node) Moves() int {
@@ -65,6 +77,16 @@ var AddEvent func(m *Moment, event any)
 // Introduce notes what an entry is, before any node stores it.
 func (m *Moment) Introduce(e node.LogEntry) { m.contents[[2]uint64{e.Index, e.RaftTerm}] = e }
 
+// WasStored reports whether any node has ever had a move in its log.
+func (m *Moment) WasStored(move node.LogMove) bool {
+	for _, e := range m.contents {
+		if slices.Contains(e.Moves, move) {
+			return true
+		}
+	}
+	return false
+}
+
 // Apply notes that a node has applied its log up to an index.
 func (m *Moment) Apply(n *Node, index uint64) {
 	moves := sort.Search(len(m.record), func(i int) bool { return m.record[i].Index > index })
@@ -89,6 +111,7 @@ func (n *Node) Stop() {
 		n.before.applied, n.before.commit = n.applied, n.commit
 	}
 	n.Role, n.applied, n.commit = "", 0, 0
+	n.ledWhenCutOff = false
 }
 
 // Advance notes the node's Raft term and commit index.
