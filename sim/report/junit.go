@@ -97,7 +97,7 @@ func suiteOf(run *Run) junit.Testsuite {
 		suite.AddProperty(p.Title, text.OneLine(p.State))
 	}
 	unknown := "unknown because the run ended without a quorum"
-	if run.NoMachines {
+	if run.NoMachines || r.CannotCommit {
 		unknown = "unknown because of a technical failure"
 	}
 	if r.ProgramFailed() {

@@ -102,7 +102,8 @@ func (c *Captioner) caption(it *sim.Item, row rows.Row) Caption {
 		}
 	}
 	if row.IsHeld {
-		x.Lines = append(x.Lines, Line{Text: text.OneLine("This step is waiting for an earlier event; " + howNotToWait)})
+		advice := only(!lacksProposal(it.Move.Fate.Awaited), "; "+howNotToWait)
+		x.Lines = append(x.Lines, Line{Text: text.OneLine("This step is waiting for an earlier event" + advice)})
 	} else if row.Mark != "" { // a caption has no column for it
 		row.Effects = slices.Insert(row.Effects, 0, rows.Effect{Text: row.Fate})
 	}

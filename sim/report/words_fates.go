@@ -14,6 +14,15 @@ import (
 
 const howNotToWait = "to run the step on schedule with the node's current version of the plan, add \"waits:\u00a0false\""
 
+// lacksProposal reports whether a step waited for a proposal that never came. Without waiting, it would be refused.
+func lacksProposal(a *sim.Awaited) bool {
+	if a == nil || a.Verb != terms.VerbPropose {
+		return false
+	}
+	hasText := a.OtherText || a.ForVersion > 0 || a.Stage != ""
+	return a.InVain && !hasText
+}
+
 // awaitedMove names what a step waits for: "Hill's amendment (talks.yaml:10)".
 func (w Words) awaitedMove(a *sim.Awaited) string {
 	if a != nil && a.Verb == "" && a.Stage != "" {

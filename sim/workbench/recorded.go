@@ -306,7 +306,7 @@ func (c *Conference) faultClause(p *account.Plan) string {
 		if p.Cause == account.Fault {
 			failures = p.Culprits
 		}
-		return text.UpperFirst(c.words.Failures(failures)) + " left the nodes without a quorum."
+		return text.UpperFirst(c.words.Failures(failures)) + " left the nodes unable to commit."
 	}
 	isSure := func(h account.Hindrance) bool { return h.Is != account.HeardLate }
 	switch {
@@ -324,7 +324,7 @@ func (c *Conference) faultClause(p *account.Plan) string {
 func (c *Conference) faultLead(p *account.Plan) (all []report.Line) {
 	w := c.words
 	if p.Stalled {
-		all = append(all, report.Line{Text: "The run ended without a quorum, so no more moves could be committed."})
+		all = append(all, report.Line{Text: "When the run ended, no more moves could be committed."})
 	}
 	for _, shift := range w.Shifts(p) {
 		all = append(all, report.Line{Text: shift})

@@ -58,7 +58,7 @@ func TestAPassNamesWhatItAssumes(t *testing.T) {
 		{talks + waiting, ""},
 		{talks, ""},
 		{talks + "expect: [{plan: truce, outcome: vetoed}]\n", "expectation on line 9 fails"},
-		{talks + "  - {at: 3d, crash: [london, paris, kyiv]}\n", "ends without a quorum"},
+		{talks + "  - {at: 3d, crash: [london, paris, kyiv]}\n", "cannot commit at the end"},
 		{strings.Replace(talks, "propose: truce", "say: hello", 1), "No plan is proposed"},
 		{strings.Replace(talks, "at: 1d,", "at: 20h..22h,", 1), "the times picked by seed 1"},
 		{strings.Replace(talks, "paris,", "{paris: {policy: {replies_in: 1h..2h}}},", 1), "reply at random times"},

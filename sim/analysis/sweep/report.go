@@ -22,7 +22,7 @@ var looks = map[string]chart.Look{
 // technicalMeanings explains the technical outcomes.
 const technicalMeanings = "Recorded: every move was recorded immediately. Delayed: some moves were recorded later. " +
 	"Unrecorded: some were never recorded. " +
-	"No-quorum: the run ended without a quorum. Unfinished: the run could not be completed. " +
+	"No-quorum: no majority could commit at the end. Unfinished: the run could not be completed. " +
 	"Check-failed: the run hit a bug in Parley."
 
 // interval names the kind of interval that each [Share] has.

@@ -32,6 +32,21 @@ func TestAMoveThatWasMadeIsSupposedEarlier(t *testing.T) {
 	}
 }
 
+func TestAMoveThatWasGivenUpIsSupposedRetried(t *testing.T) {
+	text := strings.Replace(twoVoters, "{unanimous: true}", "consensus", 1)
+	for _, verb := range []string{"object", "veto"} {
+		a := explain(t, testPlayer{t: t}, text+`script:
+  - {at: 0h, isolate: b, for: 1d}
+  - {at: 0h, propose: deal, by: a}
+  - {at: 7h, `+verb+`: deal, by: b, retry: false}
+`, why.Options{Singles: true, RaftRuns: 5})
+		got := strings.Join(flipsOf(a), "\n")
+		if !strings.Contains(got, "B had objected to it in another attempt") || strings.Contains(got, "it earlier") {
+			t.Errorf("%s was given up: got the changes\n%s", verb, got)
+		}
+	}
+}
+
 func TestSilenceIsNoConsentToReplace(t *testing.T) {
 	text := strings.Replace(twoVoters, "window: 3d", "window: 3d, silence: consent", 1)
 	a := explain(t, testPlayer{t: t}, text+`script: [{at: 0h, propose: deal, by: a}]`, why.Options{Singles: true})

@@ -85,7 +85,7 @@ func (f *changeFinder) addExtension(p *scenarios.Plan, a *terms.Agreement) {
 	inTime := ""
 	for _, id := range silent {
 		edits = append(edits, agreed(id))
-		if f.uncounted(id, terms.Move{Verb: terms.VerbExtend, Plan: p.ID}, always) != nil {
+		if made, _ := f.uncounted(id, terms.Move{Verb: terms.VerbExtend, Plan: p.ID}, always); made != nil {
 			inTime = " shortly before it expired"
 		}
 	}

@@ -29,32 +29,44 @@ func (f *changeFinder) timeOf(r *round) period {
 }
 
 // uncounted returns when a capital made a move in a period, and a fault held it back or the rules refused it.
-func (f *changeFinder) uncounted(capital string, m terms.Move, in period) (times []terms.Instant) {
-	add := func(made terms.Move, at terms.Instant) {
+// It also reports whether such a move was given up after its only try.
+func (f *changeFinder) uncounted(capital string, m terms.Move, in period) (times []terms.Instant, givenUp bool) {
+	add := func(made terms.Move, at terms.Instant, isGivenUp bool) {
 		sameSubject := made.Plan == m.Plan && made.Term == m.Term && made.Step == m.Step && made.Incident == ""
 		if made.Capital == capital && made.Verb == m.Verb && sameSubject && in.from <= at && at < in.until {
 			times = append(times, at)
+			givenUp = givenUp || isGivenUp
 		}
 	}
+	asRead := func(verb terms.Verb) terms.Verb {
+		if verb == terms.VerbVeto && m.Verb == terms.VerbObject { // to a reader, both are the party's no
+			return m.Verb
+		}
+		return verb
+	}
 	for _, it := range f.base.Timeline {
-		if x := it.Move; x != nil && (x.Code != "" || x.Fate.Stalled) {
-			add(x.Move, x.First)
+		if x := it.Move; x != nil && (x.Code != "" || x.Fate.Stalled || x.GivenUp) {
+			made := x.Move
+			if x.GivenUp {
+				made.Verb = asRead(made.Verb)
+			}
+			add(made, x.First, x.GivenUp)
 		}
 	}
 	for _, x := range f.base.Waits {
-		if x.Verb == terms.VerbVeto && m.Verb == terms.VerbObject { // to a reader, both are the party's no
-			x.Verb = m.Verb
-		}
-		add(terms.Move{Capital: x.Capital, Verb: x.Verb, Plan: x.Plan, Term: x.Term, Step: x.Step, Incident: x.Incident}, x.Since)
+		made := terms.Move{Capital: x.Capital, Verb: asRead(x.Verb), Plan: x.Plan, Term: x.Term, Step: x.Step, Incident: x.Incident}
+		add(made, x.Since, false)
 	}
-	return times
+	return times, givenUp
 }
 
-// anew returns the word that sets a move at an instant apart from the same move in the run, or "".
+// anew returns the words that set a move at an instant apart from the same move in the run, or "".
 func (f *changeFinder) anew(capital string, m terms.Move, at terms.Instant, in period) string {
-	switch made := f.uncounted(capital, m, in); {
+	switch made, givenUp := f.uncounted(capital, m, in); {
 	case made == nil:
 		return ""
+	case givenUp: // the added step is retried, so its time need not be what helps
+		return " in another attempt, with retries"
 	case at < slices.Min(made):
 		return " earlier"
 	}

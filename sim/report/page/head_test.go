@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 
@@ -27,6 +28,53 @@ func pageOfFive(t *testing.T, steps string) string {
 		t.Fatal(err)
 	}
 	return string(page)
+}
+
+func TestAConnectedQuorumIsNotToldAsMissing(t *testing.T) {
+	run := play(t, "five.yaml", []byte(talksOfFive+`  - {at: day 2, cut: [everyone, everyone], only: entries}
+  - {at: day 3, consent: truce, by: [north, hill, lake]}
+machines: {settle_within: 5s}`))
+	if !run.Report.CannotCommit {
+		t.Fatal("want a connected quorum that cannot commit")
+	}
+	var junit strings.Builder
+	if err := report.JUnit(&junit, []report.Run{*run.forReport()}); err != nil {
+		t.Fatal(err)
+	}
+	claim := regexp.MustCompile(`(ended|nodes) without a quorum|no Raft quorum|had no quorum|no quorum to`)
+	for _, output := range []string{junit.String(), reportOf(t, run.forReport()), string(renderPage(t, "", run))} {
+		if got := claim.FindString(output); got != "" {
+			t.Errorf("the output that begins with %.30q says %q", output, got)
+		}
+	}
+}
+
+func TestAnAnswerToALostProposalIsNotToldToStopWaiting(t *testing.T) {
+	page := pageOfFive(t, `  - {at: day 2, isolate: north, for: 1d}
+  - {at: day 2, propose: peace, terms: {toll: 1}, by: north, retry: false}
+  - {at: day 2, consent: peace, by: south}`)
+	if !strings.Contains(page, "waiting for an earlier event") || strings.Contains(page, "run the step on schedule") {
+		t.Error("want a step that waits, and no advice to run it without the proposal")
+	}
+}
+
+func TestTheHeadRemarksOnFormatAndSeconds(t *testing.T) {
+	const file = `scenario: s
+capitals: [north, south]
+procedures: {talks: {stages: [{members: [north, south], rule: unanimous}]}}
+plans: {truce: {title: Truce}}
+script: [{at: %s, propose: truce, by: north}]
+`
+	for source, want := range map[string]bool{fmt.Sprintf(file, "90s"): true, fmt.Sprintf(file, "1h") + "format: 2": false} {
+		run := play(t, "s.yaml", []byte(source))
+		run.Text = []byte(source)
+		page := renderPage(t, "", run)
+		for _, remark := range []string{`"caveat":"The file is read as format 1`, "none of the seconds shown"} {
+			if got := strings.Contains(string(page), remark); got != want {
+				t.Errorf("the page has %q: %t, for\n%s", remark, got, source)
+			}
+		}
+	}
 }
 
 func TestHalfAVetoIsNotToldAsMet(t *testing.T) {

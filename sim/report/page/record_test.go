@@ -79,7 +79,7 @@ script:
 			"Moscow's consent to a and Moscow's veto of a were not recorded in time.* its vote was not recorded in time", "its consent"},
 		{"{at: 3d, veto: a, by: moscow}", "Moscow silent, counted as consent its veto was refused .* for Moscow: its veto came after .* and was refused", "fault"},
 		{"{at: 1h, crash: [london, moscow]}; {at: 1d, veto: a, by: moscow}",
-			"Undecided. The crash of .* left the nodes without a quorum.* Kyiv no vote recorded.* Moscow not counted due to a fault", "will"},
+			"Undecided. The crash of .* left the nodes unable to commit.* Kyiv no vote recorded.* Moscow not counted due to a fault", "will"},
 	} {
 		run := play(t, "s.yaml", []byte(talks+"  - "+strings.ReplaceAll(c.script, "; ", "\n  - ")+"\n"))
 		p := browser.Open(t, savePage(t, "", run), wide, 900, false)
