@@ -174,3 +174,13 @@ func parseText(tb testing.TB, text string) *scenarios.Scenario {
 	}
 	return s
 }
+
+// checkExpectations plays a file, whose expectations must hold.
+func checkExpectations(t *testing.T, file string) {
+	t.Helper()
+	for _, f := range playText(t, file).Findings {
+		if !f.Held {
+			t.Errorf("expected %s, got %s\n%s", f.Text, f.Found, file)
+		}
+	}
+}

@@ -23,7 +23,7 @@ type rehearsal struct {
 	cues *cues      // what the moves of the script answer; nil if that is not needed, or not yet
 	cued []scripted // with Options.Pause: the moves that have come due since the first fault, and can wait
 
-	losers []scripted // the moves that have lost a race in this run: see rehearsal_races.go
+	losers []scripted // the moves that have lost a race in this run, or were given up and repeated: see rehearsal_races.go
 }
 
 // cues is what a rehearsal has shown.
