@@ -31,7 +31,7 @@ type outbox struct {
 	attemptCtx context.Context    // the context of all attempts; ends when no call waits; nil if sendQueued does not run
 	cancel     context.CancelFunc // ends attemptCtx
 
-	// Used only on the goroutine of sendQueued:
+	// Used only on the goroutine of sendQueued, or under mu while that does not run:
 	numberKnown bool               // whether lastNumber is valid; false when the capital starts
 	lastNumber  uint64             // number of the capital's last recorded move
 	earlyCopy   uint64             // highest number of a move that was refused as early while a copy had no answer
@@ -183,6 +183,18 @@ func (s *outbox) attemptContext() context.Context {
 		s.attemptCtx, s.cancel = context.WithCancel(context.Background())
 	}
 	return s.attemptCtx
+}
+
+// abandon drops the open submission: see [Node.Abandon].
+func (s *outbox) abandon(number uint64) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.attemptCtx != nil || s.open == nil {
+		return
+	}
+	if calls := s.open.calls; len(calls) == 1 && calls[0].move.Number == number {
+		s.open, s.numberKnown = nil, false // only the leader knows whether the number is taken
+	}
 }
 
 // requeue puts moves back at the beginning of the queue. Call it only if no copy of these moves can

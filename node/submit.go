@@ -82,6 +82,13 @@ func (n *Node) Submit(ctx context.Context, move terms.Move) (Receipt, error) {
 	return c.receipt, c.err
 }
 
+// Abandon makes the node forget a move that Submit has left with an unknown outcome, as a restart would. Otherwise the
+// node sends that move again before its next one. A copy that was sent already can still be committed.
+//
+// The number is that of the receipt. Abandon does nothing while a call of Submit waits, or if the move was sent
+// together with others.
+func (n *Node) Abandon(number uint64) { n.outbox.abandon(number) }
+
 // unknown returns the result of Submit for a move with the outcome Unknown. If mayBeRecorded is
 // false, the move is certainly not recorded. Otherwise it may be in the record, or get there later.
 func unknown(number uint64, mayBeRecorded bool, attempts int, why error) (Receipt, error) {

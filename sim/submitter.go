@@ -213,6 +213,23 @@ func (sub *submitter) failTry(c *capital, p *pending, sent bool) {
 		move := node.LogMove{Capital: c.id, Number: p.number, Verb: p.played.Verb, Plan: p.played.Plan}
 		p.played.UnloggedByLeader = sub.machines.watch.isUnloggedByLeader(move)
 		sub.moves.giveUp(c, p)
+		sub.machines.abandon(c, p.number)
+	}
+}
+
+// giveUpUnsent gives up the moves with "retry: false" that are left in a queue. They came due behind a move with
+// "settle: false", which has failed since.
+func (sub *submitter) giveUpUnsent() {
+	for _, c := range sub.capitals {
+		if c.hasUnreadTry() || !slices.ContainsFunc(c.queue, (*pending).isTriedOnce) {
+			continue
+		}
+		for _, p := range slices.Clone(c.queue) {
+			if p.isTriedOnce() {
+				p.played.Tries++
+				sub.failTry(c, p, false)
+			}
+		}
 	}
 }
 

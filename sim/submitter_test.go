@@ -1,11 +1,15 @@
 package sim_test
 
 import (
+	"fmt"
+	"math/rand/v2"
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/depth"
 )
 
 func TestAMoveWithoutRetryGivesUp(t *testing.T) {
@@ -35,6 +39,102 @@ script:
 			t.Errorf("%s: the fast model has %+v, and Raft %+v", fault, fast.Moves, r.Moves)
 		}
 	}
+}
+
+// drawLosses returns a story in which faults hit moves with "retry: false": first proposals, and then votes.
+// In between, on day 5, the plan is proposed again without a fault.
+func drawLosses(seed int) string {
+	r := rand.New(rand.NewPCG(uint64(seed), 16))
+	pick := func(all ...string) string { return all[r.IntN(len(all))] }
+	anyone := func() string { return pick("north", "south", "isle") }
+	text := fmt.Sprintf(`format: 2
+seed: %d
+capitals: [north, south, isle]
+procedure: {rule: unanimous, window: %s}
+plans: {truce: {terms: {buffer: 10 km}}}
+script:
+`, seed+1, pick("3d", "9d"))
+	add := func(day int, step string) { text += fmt.Sprintf("  - {at: day %d, %s}\n", day, step) }
+	hit := func(day int, move string) {
+		const entries = "cut: {from: north, to: [south, isle]}, only: entries"
+		add(day, "chair: north")
+		add(day, pick(entries, entries, entries, "crash: [south, isle]", "isolate: "+anyone())+", for: 12h")
+		if r.IntN(4) == 0 {
+			add(day, "say: Wait, settle: false, by: "+anyone())
+		}
+		add(day, move+", retry: false"+pick("", "", ", settle: false"))
+		if r.IntN(3) > 0 {
+			add(day, pick("crash", "isolate")+": north, for: "+pick("18h", "30h"))
+		}
+	}
+	for i := range r.IntN(3) {
+		hit(1+2*i, "propose: truce, by: "+anyone())
+	}
+	add(5, "propose: truce, by: "+anyone())
+	add(5, "consent: truce, by: north")
+	hit(6, "consent: truce, by: "+pick("south", "[south, isle]", "[south, isle, north]"))
+	if r.IntN(2) == 0 {
+		add(7, "say: Hello, by: "+anyone())
+	}
+	return text
+}
+
+func TestALostMoveIsNeverSentAgainAndBlocksNothing(t *testing.T) {
+	const count = 200
+	lost := 0
+	for _, seed := range depth.Seeds(count) {
+		file := drawLosses(seed)
+		s := parseText(t, file)
+		now, appended := s.Start, map[uint64]terms.Instant{} // when a leader last made an entry with each index
+		watch := func(e sim.Event) {
+			switch e.Kind {
+			case sim.EventTime:
+				now = e.Time
+			case sim.EventEntry:
+				appended[e.Index] = now
+			}
+		}
+		r, err := sim.Play(t.Context(), s, sim.Options{Watch: watch})
+		if err != nil || !r.ChecksHeld() {
+			t.Fatalf("story %d fails a check, or has the error %v\n%s", seed, err, file)
+		}
+		lines := strings.Split(file, "\n")
+		isProposed := false
+		for _, it := range r.Timeline {
+			m := it.Move
+			if m == nil {
+				continue
+			}
+			step := lines[m.Pos.Line-1]
+			if strings.Contains(step, "retry: false") && m.Index > 0 && appended[m.Index] != m.Fate.Made {
+				t.Errorf("story %d: the move in line %d was sent after its step\n%s", seed, m.Pos.Line, file)
+			}
+			isSecondAttempt := strings.Contains(step, "day 5")
+			if isSecondAttempt && !isProposed && (m.Fate.Is != sim.FateCounted || m.Fate.Ended != m.Fate.Due) {
+				t.Errorf("story %d: the move in line %d has the fate %+v\n%s", seed, m.Pos.Line, m.Fate, file)
+			}
+			isProposed = isProposed || !isSecondAttempt && m.Verb == terms.VerbPropose && m.Index > 0
+			if m.GivenUp && m.Index == 0 {
+				lost++
+			}
+		}
+	}
+	if lost < depth.Floor(count/2) {
+		t.Errorf("only %d moves were lost", lost)
+	}
+}
+
+func TestADeadlineRevivesNoLostMove(t *testing.T) {
+	checkExpectations(t, `format: 2
+capitals: [north, south, isle]
+procedure: {rule: majority, window: 5d}
+plans: {truce: {terms: {buffer: 10 km}}}
+script:
+  - {at: day 1, propose: truce, by: north}
+  - {at: day 2, cut: {from: north, to: [south, isle]}, only: entries, for: 1d}
+  - {at: day 2, consent: truce, by: [south, isle], retry: false}
+  - {at: day 2, crash: north}
+expect: [{at: day 5, plan: truce, outcome: open}, {plan: truce, outcome: lapsed}]`)
 }
 
 func TestARunWaitsOnlyOnceForALineThatIsTooSlow(t *testing.T) {

@@ -49,9 +49,9 @@ script:
 	for name, c := range map[string]struct{ script, report, log string }{
 		"a deadline revives no move": {overwritten,
 			`entries \(until day 5\).* lost Ann .* v1 LAPSED on day 21`, `cut links.* partition.* heals.* LAPSED`},
-		"the capital's next move does": {overwritten + `
+		"nor does the next move of its capital": {overwritten + `
   - {at: day 6, say: Hello, by: ann}`,
-			`v2 LAPSED on day 22`, `cut links.* partition.* heals.* amends to v2.*Hello`},
+			`v1 LAPSED on day 21`, `cut links.* partition.* heals.*Hello.* v1 has LAPSED`},
 		"repeats share a row": {`
   - {at: day 2, cut: everything, only: entries}
   - {at: day 3, consent: p, by: bob}`,
