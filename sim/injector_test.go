@@ -159,3 +159,17 @@ expect: [{plan: pact, outcome: adopted}]
 		}
 	}
 }
+
+func TestTheNodesSettleAtTheEndOfEveryFault(t *testing.T) {
+	for _, fault := range []string{"crash: isle, for: 1d", "isolate: isle, for: 1d", "crash: isle, until: day 3"} {
+		checkExpectations(t, `format: 2
+capitals: [north, south, isle]
+procedure: {rule: unanimous, window: 5d}
+plans: {truce: {terms: {buffer: 10 km}}}
+script:
+  - {at: day 1, propose: truce, by: north}
+  - {at: day 2, `+fault+`, settle: false}
+  - {at: day 2, consent: truce, by: south}
+expect: [{at: day 5, node: isle, plan: truce, tally: {consent: 2}}]`)
+	}
+}

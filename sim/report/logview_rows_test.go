@@ -1,7 +1,6 @@
 package report_test
 
 import (
-	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -112,19 +111,5 @@ script: [{at: day 1, isolate: ann, settle: false}]
 expect: [{leader: ann}]`)
 	if got := text(t, run, wideRows); !strings.Contains(got, "there is no Raft leader that reaches a quorum") {
 		t.Error(got)
-	}
-}
-
-func TestAFailedRaftTestIsWarnedOfAnUnsettledRepair(t *testing.T) {
-	for logs, want := range map[string]bool{"equal": true, "prefix": false} {
-		run := playOnMachines(t, `capitals: [ann, bob, cy]
-script:
-  - {at: day 1, isolate: cy, for: 2d, settle: false}
-  - {at: day 2, say: Hello, by: ann}
-expect: [{logs: `+logs+`}]`)
-		warnings, _ := report.Warnings(run, nil)
-		if got := fmt.Sprint(warnings); strings.Contains(got, "when this fault ends") != want {
-			t.Errorf("%s: got the warnings %s", logs, got)
-		}
 	}
 }

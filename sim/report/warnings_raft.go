@@ -37,22 +37,6 @@ func (w warner) ofShortIsolations(r *sim.Report) (all []Warning) {
 	return all
 }
 
-// ofUnsettledRepairs warns of each fault whose end the nodes get no time to notice, if an expectation about Raft fails.
-func (w warner) ofUnsettledRepairs(r *sim.Report) (all []Warning) {
-	failsOnRaft := func(f sim.Finding) bool { return f.Facts != nil && f.Facts.AllLogs != nil }
-	if !slices.ContainsFunc(r.Findings, failsOnRaft) {
-		return nil
-	}
-	for _, step := range w.scenario.Script {
-		if step.Fault != nil && step.NoSettle && step.For != nil {
-			told := `"settle: false" also skips the wait for the nodes when this fault ends`
-			cure := `to let them catch up, end the fault with a separate step, such as "heal" or "restart"`
-			all = append(all, Warning{w.scenario.LineInFile(step.Pos.Line), told, cure})
-		}
-	}
-	return all
-}
-
 // testsTimers reports whether the result of an expectation can depend on whether a follower times out.
 func testsTimers(e scenarios.Expectation) bool {
 	if e.Raft != nil {
