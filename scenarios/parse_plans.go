@@ -3,6 +3,7 @@ package scenarios
 import (
 	"cmp"
 	"maps"
+	"math/big"
 	"slices"
 	"strings"
 
@@ -26,10 +27,11 @@ func (p *parser) plans(v value) {
 	for _, e := range entries { // first the steps of all plans, because the conditions of a plan can name any step
 		p.nameSteps(e.key, v.valueOf(e))
 	}
+	chains := newReplacements(p.scenario.Plans)
 	for i, e := range entries {
 		draft := &p.scenario.Plans[i].Draft
 		p.agreement(draft, p.wholePlans[i])
-		draft.Replaces = p.replacedPlans(e.key, p.wholePlans[i].at("replaces"))
+		draft.Replaces = p.replacedPlans(e.key, p.wholePlans[i].at("replaces"), chains)
 		proposal := terms.Move{Verb: terms.VerbPropose, Plan: e.key, Draft: draft}
 		if why := proposal.Malformed(); why != nil && len(p.problems) == 0 { // after a problem, the draft can be incomplete
 			p.reject(v.keyOf(e), "this plan cannot be proposed: %s", why.Reason)
@@ -38,7 +40,7 @@ func (p *parser) plans(v value) {
 }
 
 // replacedPlans reads the key "replaces" of a plan. It reports a cycle at the last of its plans in the file.
-func (p *parser) replacedPlans(successor string, v value) (ids []string) {
+func (p *parser) replacedPlans(successor string, v value, chains replacements) (ids []string) {
 	for _, x := range v.asList() {
 		switch old := p.findPlan(x); {
 		case old == nil:
@@ -46,23 +48,52 @@ func (p *parser) replacedPlans(successor string, v value) (ids []string) {
 			p.reject(x, `plan %q cannot replace itself; name an earlier plan, or give it "replaces: []"`, successor)
 		case slices.Contains(ids, old.ID):
 			p.reject(x, "plan %q is listed twice; remove one", old.ID)
-		case p.succeeds(old, successor, map[string]bool{}):
+		case chains.succeeds(old.ID, successor):
 			p.reject(x, `plans %q and %q would replace each other; remove "replaces" from the one that is adopted first`,
 				old.ID, successor)
 		default:
 			ids = append(ids, old.ID)
 		}
 	}
+	chains.add(successor, ids)
 	return ids
 }
 
-// succeeds reports whether a plan replaces another, directly or through plans that are not seen yet.
-func (p *parser) succeeds(plan *Plan, other string, seen map[string]bool) bool {
-	seen[plan.ID] = true
-	p.addWork(plan.Pos, len(plan.Draft.Replaces)+len(p.scenario.Plans))
-	return slices.ContainsFunc(plan.Draft.Replaces, func(id string) bool {
-		return id == other || !seen[id] && p.succeeds(p.scenario.Plan(id), other, seen)
-	})
+// replacements knows which plans each plan replaces, directly or through others.
+type replacements struct {
+	index    map[string]int // of each plan, by id
+	replaced []big.Int      // for each plan, a bit set of indexes
+}
+
+func newReplacements(plans []Plan) replacements {
+	r := replacements{map[string]int{}, make([]big.Int, len(plans))}
+	for i := range plans {
+		r.index[plans[i].ID] = i
+	}
+	return r
+}
+
+// succeeds reports whether a plan replaces another.
+func (r replacements) succeeds(plan, other string) bool {
+	return r.replaced[r.index[plan]].Bit(r.index[other]) == 1
+}
+
+// add notes the plans that a plan replaces directly.
+func (r replacements) add(successor string, ids []string) {
+	if len(ids) == 0 {
+		return
+	}
+	place := r.index[successor]
+	own := &r.replaced[place]
+	for _, id := range ids {
+		own.SetBit(own, r.index[id], 1)
+		own.Or(own, &r.replaced[r.index[id]])
+	}
+	for i := range r.replaced {
+		if later := &r.replaced[i]; later.Bit(place) == 1 {
+			later.Or(later, own)
+		}
+	}
 }
 
 // procedureOf returns the name of a plan's procedure. If the file has only one procedure, the plan

@@ -122,6 +122,20 @@ func TestMistakesWithReplaces(t *testing.T) {
 	}
 }
 
+func TestALongChainOfReplacementsIsRead(t *testing.T) {
+	const step = "  - {propose: p%d, terms: {zone: 5 km}, replaces: [%s], by: all}\n"
+	var rest strings.Builder
+	for i := 2; i <= 300; i++ {
+		fmt.Fprintf(&rest, step, i, fmt.Sprint("p", i-1))
+	}
+	for first, want := range map[string]string{"": "<nil>", "p300": "would replace each other"} {
+		file := "capitals: [north, south]\nscript:\n" + fmt.Sprintf(step, 1, first) + rest.String()
+		if _, err := scenarios.Parse("-", []byte(file)); !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("p1 replaces [%s]: got %v, want %s", first, err, want)
+		}
+	}
+}
+
 func TestAStageCalledReplacedWins(t *testing.T) {
 	s, err := scenarios.Parse("-", []byte(succession+"  peace: {procedure: staged, replaces: truce}\n"+
 		"expect: [{plan: truce, is: replaced}, {plan: peace, is: replaced}]"))
