@@ -3,6 +3,7 @@ package sim_test
 import (
 	"context"
 	"fmt"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -110,6 +111,43 @@ func BenchmarkPlay(b *testing.B) {
 				}
 			}
 			b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "runs/s")
+		})
+	}
+}
+
+// BenchmarkRaftExpectations compares 2,000 moves, each with a dated expectation about Raft, to 200.
+// The goal is at most 12 times the memory and 15 times the time.
+func BenchmarkRaftExpectations(b *testing.B) {
+	measure := func(b *testing.B, moves int, claim string) (bytes, seconds float64) {
+		var script, expect strings.Builder
+		for i := range moves {
+			fmt.Fprintf(&script, "  - {at: %dh, say: Hello, by: a}\n", i)
+			fmt.Fprintf(&expect, "  - {at: %dh, %s}\n", i, claim)
+		}
+		file := fmt.Appendf(nil, "format: 2\ncapitals: [a, b, c]\nscript:\n%sexpect:\n%s", &script, &expect)
+		s, err := scenarios.Parse("many.yaml", file)
+		if err != nil {
+			b.Fatal(err)
+		}
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		began := b.Elapsed()
+		for range b.N {
+			if _, err := sim.Play(b.Context(), s, sim.Options{}); err != nil {
+				b.Fatal(err)
+			}
+		}
+		runtime.ReadMemStats(&after)
+		return float64(after.TotalAlloc - before.TotalAlloc), (b.Elapsed() - began).Seconds()
+	}
+	for _, c := range []struct{ name, claim string }{
+		{"logs", "logs: equal"}, {"node", "node: b, uncommitted: 0"}, {"failing", "node: b, role: leader"},
+	} {
+		b.Run(c.name, func(b *testing.B) {
+			fewBytes, fewSeconds := measure(b, 200, c.claim)
+			bytes, seconds := measure(b, 2000, c.claim)
+			b.ReportMetric(bytes/fewBytes, "memory-ratio")
+			b.ReportMetric(seconds/fewSeconds, "time-ratio")
 		})
 	}
 }

@@ -3,6 +3,7 @@ package raftlogs
 import (
 	"math"
 	"slices"
+	"sort"
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/terms"
@@ -21,6 +22,9 @@ type State struct {
 
 // SameEntry compares two entries with one index. Raft needs only their terms, but a forked record can repeat those.
 func SameEntry(a, b *node.LogEntry) bool {
+	if len(a.Moves) == 1 && len(b.Moves) == 1 && &a.Moves[0] == &b.Moves[0] { // simulated nodes share their moves
+		return a.RaftTerm == b.RaftTerm
+	}
 	isUnread := a.Kind == node.EntryUnreadable || b.Kind == node.EntryUnreadable
 	return a.RaftTerm == b.RaftTerm && (isUnread || slices.Equal(a.Moves, b.Moves))
 }
@@ -33,8 +37,10 @@ type Known struct {
 
 // IsCommitted reports whether the record or some node knows that an entry is committed.
 func (k Known) IsCommitted(e *node.LogEntry) bool {
-	isIt := func(x node.LogEntry) bool { return x.Committed && x.Index == e.Index && SameEntry(&x, e) }
-	knowsIt := func(l node.Log) bool { return slices.ContainsFunc(l.Entries, isIt) }
+	knowsIt := func(l node.Log) bool {
+		rest := entriesFrom(&l, e.Index)
+		return len(rest) > 0 && rest[0].Committed && rest[0].Index == e.Index && SameEntry(&rest[0], e)
+	}
 	if e.Committed || slices.ContainsFunc(k.Logs, knowsIt) {
 		return true
 	}
@@ -43,11 +49,16 @@ func (k Known) IsCommitted(e *node.LogEntry) bool {
 	return slices.ContainsFunc(k.Record, follows)
 }
 
+// entriesFrom returns the entries of a log from an index on.
+func entriesFrom(l *node.Log, index uint64) []node.LogEntry {
+	return l.Entries[sort.Search(len(l.Entries), func(i int) bool { return l.Entries[i].Index >= index }):]
+}
+
 // Uncommitted counts the capitals' moves in those entries of a log that nobody knows to be committed.
 // A move counts once, because timing decides how often its node sends it.
 func (k Known) Uncommitted(log *node.Log) int {
 	moves := map[node.LogMove]bool{}
-	for i := range log.Entries {
+	for i := len(log.Entries) - 1; i >= 0 && !log.Entries[i].Committed; i-- {
 		for _, m := range log.Entries[i].Moves {
 			if !m.Verb.HasNoCapital() && !k.IsCommitted(&log.Entries[i]) {
 				moves[m] = true
@@ -72,22 +83,55 @@ func (k Known) Compare(logs []node.Log) (c Comparison, isCertain bool) {
 		c.Longest = max(c.Longest, l.LastIndex)
 		compacted = max(compacted, l.SnapshotIndex)
 	}
-	first := map[uint64]*node.LogEntry{}
-	for _, l := range logs {
-		for i := range l.Entries {
-			e := &l.Entries[i]
-			if first[e.Index] == nil {
-				first[e.Index] = e
+	noteConflict := func(index uint64) {
+		if index > 0 && (c.Conflict == 0 || index < c.Conflict) {
+			c.Conflict = index
+		}
+	}
+	for i := range logs {
+		l := &logs[i]
+		for j := range i {
+			noteConflict(firstConflict(logs[j].Entries, l.Entries))
+			if covers(logs[j].Entries, l.Entries) { // that log stands for this one
+				break
 			}
+		}
+		for j := len(l.Entries) - 1; j >= 0 && !l.Entries[j].Committed; j-- {
+			e := &l.Entries[j]
 			isHidden := e.Index <= compacted && !k.IsCommitted(e)
 			isCertain = isCertain && !isHidden
-			conflicts := !SameEntry(first[e.Index], e) || isHidden && k.isOvertaken(e)
-			if conflicts && (c.Conflict == 0 || e.Index < c.Conflict) {
-				c.Conflict = e.Index
+			if isHidden && k.isOvertaken(e) {
+				noteConflict(e.Index)
 			}
 		}
 	}
 	return c, isCertain || c.Conflict > 0
+}
+
+// covers reports whether a has an entry at each index at which b has one. It is false if a has a gap.
+func covers(a, b []node.LogEntry) bool {
+	if len(a) == 0 || len(b) == 0 {
+		return len(b) == 0
+	}
+	first, last := a[0].Index, a[len(a)-1].Index
+	return last-first+1 == uint64(len(a)) && first <= b[0].Index && b[len(b)-1].Index <= last
+}
+
+// firstConflict returns the first index at which two logs have different entries, or 0.
+func firstConflict(a, b []node.LogEntry) uint64 {
+	for i, j := 0, 0; i < len(a) && j < len(b); {
+		switch x, y := &a[i], &b[j]; {
+		case x.Index < y.Index:
+			i++
+		case x.Index > y.Index:
+			j++
+		case !SameEntry(x, y):
+			return x.Index
+		default:
+			i, j = i+1, j+1
+		}
+	}
+	return 0
 }
 
 // isOvertaken reports whether the committed log has reached a later Raft term by the index of an entry.

@@ -23,6 +23,7 @@ type Node struct {
 	before          struct{ applied, commit uint64 } // when it went down
 	snapshot        uint64
 	log             map[uint64]uint64 // the Raft term of each entry, by index
+	lastRead        *node.Log         // see sharedLog; nil if the log has changed since, other than by growing
 	ledWhenCutOff   bool
 }
 
@@ -95,6 +96,9 @@ func (m *Moment) Apply(n *Node, index uint64) {
 
 // Store adds entries of one Raft term to a node's log.
 func (m *Moment) Store(n *Node, first, last, raftTerm uint64) {
+	if n.lastRead != nil && (first <= n.lastRead.LastIndex || n.log[first-1] == 0) {
+		n.lastRead = nil
+	}
 	for i := first; i <= last && m.contents[[2]uint64{i, raftTerm}].Index > 0; i++ {
 		n.log[i] = raftTerm
 	}
@@ -102,6 +106,7 @@ func (m *Moment) Store(n *Node, first, last, raftTerm uint64) {
 
 // Delete removes entries from the node's log.
 func (n *Node) Delete(first, last uint64) {
+	n.lastRead = nil
 	maps.DeleteFunc(n.log, func(i, _ uint64) bool { return first <= i && i <= last })
 }
 
@@ -120,7 +125,15 @@ func (n *Node) Advance(raftTerm, commit uint64) {
 }
 
 // SetSnapshot notes the last index of the node's latest snapshot.
-func (n *Node) SetSnapshot(index uint64) { n.snapshot = index }
+func (n *Node) SetSnapshot(index uint64) { n.snapshot, n.lastRead = index, nil }
+
+// commitIndex returns the last index that the node knows to be committed, or knew when it went down.
+func (n *Node) commitIndex() uint64 {
+	if n.hasOnlyDisk() {
+		return max(n.commit, n.snapshot, n.before.commit)
+	}
+	return max(n.commit, n.snapshot)
+}
 
 // Stored returns how many moves of the record a capital's node has in its log or snapshot, applied or not.
 func (m *Moment) Stored(capital string) int {
@@ -137,23 +150,41 @@ func (m *Moment) Stored(capital string) int {
 func (m *Moment) Log(capital string) node.Log {
 	n := m.Nodes[capital]
 	log := node.Log{Capital: capital, LastIndex: n.snapshot, SnapshotIndex: n.snapshot, Entries: []node.LogEntry{}}
-	log.CommitIndex = max(n.commit, n.snapshot)
-	if n.hasOnlyDisk() {
-		log.CommitIndex = max(log.CommitIndex, n.before.commit)
-	}
+	log.CommitIndex = n.commitIndex()
 	for _, index := range slices.Sorted(maps.Keys(n.log)) {
 		if isLeftOver := index < n.snapshot && n.log[n.snapshot] == 0; isLeftOver {
 			continue
 		}
-		entry := m.contents[[2]uint64{index, n.log[index]}]
-		entry.Committed = index <= log.CommitIndex
-		log.Entries, log.LastIndex = append(log.Entries, entry), max(log.LastIndex, index)
+		m.appendEntry(&log, index, n.log[index])
 	}
 	return log
 }
 
-// State returns all that is known of a capital's node.
+func (m *Moment) appendEntry(log *node.Log, index, raftTerm uint64) {
+	entry := m.contents[[2]uint64{index, raftTerm}]
+	entry.Committed = index <= log.CommitIndex
+	log.Entries, log.LastIndex = append(log.Entries, entry), max(log.LastIndex, index)
+}
+
+// sharedLog is like Log, but while a log only grows, the results share their entries. So reading it after each move
+// costs no more than reading it once.
+func (m *Moment) sharedLog(capital string) node.Log {
+	n := m.Nodes[capital]
+	log, commit := n.lastRead, n.commitIndex()
+	if log == nil || min(commit, log.LastIndex) != min(log.CommitIndex, log.LastIndex) {
+		log = new(m.Log(capital))
+	}
+	n.lastRead, log.CommitIndex = log, commit
+	for index := log.LastIndex + 1; n.log[index] != 0; index++ {
+		m.appendEntry(log, index, n.log[index])
+	}
+	shared := *log
+	shared.Entries = slices.Clip(shared.Entries)
+	return shared
+}
+
+// State returns all that is known of a capital's node. The caller must not change the entries.
 func (m *Moment) State(capital string) State {
 	n := m.Nodes[capital]
-	return State{Log: m.Log(capital), Read: true, Role: cmp.Or(strings.ToLower(n.Role), Down), RaftTerm: n.RaftTerm}
+	return State{Log: m.sharedLog(capital), Read: true, Role: cmp.Or(strings.ToLower(n.Role), Down), RaftTerm: n.RaftTerm}
 }
