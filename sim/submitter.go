@@ -159,6 +159,9 @@ func (sub *submitter) finishMove(c *capital, p *pending, s tryResult) bool {
 		sub.machines.giveUpOnMove(c)
 		return false
 	}
+	if s.receipt.Result.Sequence > 0 {
+		sub.moves.takeNumber(c, s.receipt.Number)
+	}
 	sub.recorder.collect()
 	sub.moves.pop(c)
 	followOwnText(c, p.played, &s.receipt.Result)

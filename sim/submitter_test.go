@@ -137,6 +137,27 @@ script:
 expect: [{at: day 5, plan: truce, outcome: open}, {plan: truce, outcome: lapsed}]`)
 }
 
+func TestASecondAttemptAtTheSameInstantIsNotTakenForTheFirst(t *testing.T) {
+	r := playText(t, `format: 2
+capitals: [north, south, isle]
+plans: {truce: {}}
+script:
+  - {at: 1h, cut: {from: north, to: [south, isle]}, only: entries}
+  - {at: 1h, propose: truce, by: north, retry: false}
+  - {at: 1h, isolate: north}
+  - {at: 1h, heal: everything}
+  - {at: 1h, propose: truce, by: north}`)
+	fates := map[int]sim.Fate{} // by line
+	for _, it := range r.Timeline {
+		if it.Move != nil {
+			fates[it.Move.Pos.Line] = it.Move.Fate
+		}
+	}
+	if fates[6].Is != sim.FateLost || fates[9].Is != sim.FateCounted {
+		t.Errorf("got %+v, want the first lost and the second counted", fates)
+	}
+}
+
 func TestARunWaitsOnlyOnceForALineThatIsTooSlow(t *testing.T) {
 	text := `scenario: slow
 capitals: [london, kyiv, moscow]
