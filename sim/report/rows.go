@@ -212,7 +212,7 @@ func (t *runTeller) unended() (all []rows.Row) {
 	ends := map[sim.FateKind]string{
 		sim.FateLost:    " is lost: its node never committed it",
 		sim.FateNotMade: " never happens: the run ended while it was waiting for an earlier event",
-		sim.FateUnknown: ": result unknown, since an earlier attempt could still be committed",
+		sim.FateUnknown: ": result unknown, since its node sent it and got no answer",
 	}
 	for _, m := range t.waiting {
 		row := rows.Row{At: rows.When{Time: "end"}, Mark: fateMarks[m.Fate.Is], Who: t.Name(m.Capital), Look: text.Unsure}

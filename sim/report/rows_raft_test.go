@@ -57,6 +57,9 @@ func TestWhatTheReportSaysAboutRaft(t *testing.T) {
 		"a cut-off leader": {truceAnd(isolation, northTriesOnce), `No node stored North's consent.*` + recipe, `conflict`},
 		"a later leader in a minority": {truceAnd("{chair: south}", "{partition: [[south], [north, isle]]}",
 			"{consent: truce, by: south, retry: false}"), `No node stored South's consent.*` + recipe, `conflict`},
+		"an unanswered move in no log": {"capitals: [a, b, c, d]\nscript: [{propose: truce, by: a}, " +
+			"{partition: [[a, b], [c, d]]}, {at: day 2, consent: truce, by: everyone}]",
+			`result unknown, since its node sent it`, `could still`},
 		"a cut-off follower": {truceAnd("{chair: south}", "{isolate: north}", northTriesOnce), `not retried`, recipe},
 		"a crashed leader":   {truceAnd("{crash: leader}", northTriesOnce), `not retried`, recipe},
 		"a retried move":     {truceAnd(isolation, "{consent: truce, by: north}"), `queued`, recipe},

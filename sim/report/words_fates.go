@@ -93,7 +93,7 @@ func (w Words) waited(x *sim.Wait) string {
 	switch delay := x.Until.Sub(f.Made); {
 	case !x.Ended:
 		return fmt.Sprintf("%s, made on %s, was never recorded: %s.", move, w.When(f.Made), why) +
-			only(f.Is == sim.FateUnknown, " The last attempt could still be committed.")
+			only(f.Is == sim.FateUnknown, " The last attempt got no answer.")
 	case delay > 0 && f.Code != "":
 		return fmt.Sprintf("%s was delayed by %s: %s. It was then refused.", move, Span(delay), why)
 	case delay > 0:
