@@ -60,8 +60,39 @@ func compare(base, changed *sim.Report, plan string) *comparison {
 			m.pair.moves[side] = m
 		}
 	}
+	for _, p := range slices.Clone(x.pairs) {
+		if p.isEdited && p.moves[Base] == nil {
+			x.pairWithOriginal(p)
+		}
+	}
 	slices.SortStableFunc(x.pairs, func(a, b *pair) int { return cmp.Compare(a.either().Fate.Due, b.either().Fate.Due) })
 	return x
+}
+
+// pairWithOriginal pairs a move that the change adds with the same move in the base run, if that was late or lost.
+func (x *comparison) pairWithOriginal(p *pair) {
+	added := p.moves[Changed]
+	i := slices.IndexFunc(x.pairs, func(q *pair) bool {
+		m := q.moves[Base]
+		if m.state() == NotMade || q.isEdited || m.Capital != added.Capital || !isAlike(&m.Move, &added.Move) {
+			return false
+		}
+		isForSameText := !m.IsAnswer() || m.answered() == added.answered()
+		return m.state() != Counted || isForSameText && m.at() > added.at()
+	})
+	if i < 0 {
+		return
+	}
+	original, repeat := x.pairs[i].moves[Base], x.pairs[i].moves[Changed]
+	p.moves[Base] = original
+	if repeat.state() == Counted { // it can still matter, so it keeps its own row
+		return
+	}
+	original.pair, x.pairs = p, slices.Delete(x.pairs, i, i+1)
+}
+
+func isAlike(a, b *terms.Move) bool {
+	return a.Verb == b.Verb && a.Plan == b.Plan && a.Term == b.Term && a.Step == b.Step
 }
 
 func (x *comparison) identify(side int, m *move) identity {
@@ -104,8 +135,7 @@ func (x *comparison) otherStep(side int, m *move) int {
 func stepsLike(script []scenarios.Step, like *terms.Move, capital string) (all []int) {
 	for i := range script {
 		m := script[i].Move
-		isAlike := m != nil && m.Verb == like.Verb && m.Plan == like.Plan && m.Term == like.Term && m.Step == like.Step
-		if isAlike && slices.Contains(script[i].By, capital) {
+		if m != nil && isAlike(m, like) && slices.Contains(script[i].By, capital) {
 			all = append(all, i)
 		}
 	}
