@@ -44,7 +44,7 @@ func TestWhyNotSettled(t *testing.T) {
 			for i, c := range r.capitals {
 				c.machine = &fakeMachine{status: status[i]}
 			}
-			if got := r.machines.whyNotSettled(); !strings.HasPrefix(got, test.want) || test.want == "" && got != "" {
+			if got := r.machines.whyNotSettled(nil); !strings.HasPrefix(got, test.want) || test.want == "" && got != "" {
 				t.Errorf("whyNotSettled returned %q, want %q", got, test.want)
 			}
 		})

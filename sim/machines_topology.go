@@ -125,8 +125,12 @@ func (t *topology) whyNotRecorded(c *capital) string {
 		return c.downBecause
 	case !t.majorityConnected():
 		return "too few nodes are connected for a quorum"
+	case t.canRecord(c) && t.strandsEntries(t.byID[t.leader()]):
+		return "the leader's log entries do not reach a quorum"
 	case t.dependsOnChance(c):
 		return "no attempt got a response over the lossy links; further attempts may or may not have succeeded"
+	case t.canRecord(c) && t.losesEntries(t.leader(), c.id):
+		return "its node receives no log entries from the leader"
 	case t.canRecord(c):
 		return "no leader responded in time"
 	case !t.quorum().CanSend(c.index):
@@ -135,6 +139,20 @@ func (t *topology) whyNotRecorded(c *capital) string {
 		return "its node has no two-way link to any possible leader"
 	}
 	return "its node receives no messages from any possible leader"
+}
+
+// losesEntries reports whether a link is cut with "only: entries".
+func (t *topology) losesEntries(from, to string) bool {
+	return t.lines[scenarios.Link{From: from, To: to}].LosesEntries
+}
+
+// strandsEntries reports whether such cuts are why a leader cannot commit. The leader can be nil.
+func (t *topology) strandsEntries(leader *capital) bool {
+	if leader == nil || !slices.ContainsFunc(t.capitals, func(c *capital) bool { return t.losesEntries(leader.id, c.id) }) {
+		return false
+	}
+	carriesEntries := func(from, to *capital) bool { return t.connected(from, to) && !t.losesEntries(from.id, to.id) }
+	return t.hasMajority(leader, t.connected) && !t.hasMajority(leader, carriesEntries)
 }
 
 // isPrompt reports whether two running nodes are connected, and get each other's replies in time.

@@ -213,8 +213,7 @@ func (sub *submitter) failTry(c *capital, p *pending, sent bool) {
 	}
 	if p.isTriedOnce() {
 		p.played.GivenUp, p.wasConnected = true, sub.machines.canRecord(c)
-		move := node.LogMove{Capital: c.id, Number: p.number, Verb: p.played.Verb, Plan: p.played.Plan}
-		p.played.UnloggedByLeader = sub.machines.watch.isUnloggedByLeader(move)
+		p.played.UnloggedByLeader = sub.machines.watch.isUnloggedByLeader(p.logMove())
 		sub.moves.giveUp(c, p)
 		sub.machines.abandon(c, p.number)
 	}

@@ -202,8 +202,13 @@ func (s *submission) aboutPlan(r *run, plan string) []any {
 			worth = append(worth, sim.Worth{Capital: party.Capital, Points: policy.ScoreOf(party.Scores, p.Terms)})
 		}
 	}
+	absent := map[account.NoVersion]string{
+		account.NeverProposed:   "The plan was never proposed.",
+		account.NeverCommitted:  "The proposal was never committed.",
+		account.ProposalRefused: "The proposal was refused.",
+	}[account.AbsenceIn(r.Timeline, plan)]
 	return []any{"version", p.Version, "objectors", s.names(objectors...), "reasons", strings.Join(reasons, " "), "points", words.Worth(worth),
-		"plan", plan, "outcome", p.Outcome, "because", cmp.Or(strings.TrimSpace(because), "The plan was never proposed."),
+		"plan", plan, "outcome", p.Outcome, "because", cmp.Or(strings.TrimSpace(because), absent),
 		"who", s.names(consented...), "missing", cmp.Or(text.Join(missing, "and"), "nobody")}
 }
 

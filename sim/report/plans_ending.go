@@ -154,7 +154,7 @@ func (w Words) State(v *terms.PlanView) (state, rest string, look text.Look) {
 // OwnState is like [Words.State], for a plan of the record that the Words have taken. It does not say that an
 // agreement waits for what cannot come. Like [Words.Book], it is for Parley's own packages.
 func (w Words) OwnState(v *terms.PlanView) (state, rest string, look text.Look) {
-	return w.stateOf(&account.Plan{View: v, Obstacle: w.book.Obstacle(v)})
+	return w.stateOf(&account.Plan{View: v, Obstacle: w.book.Obstacle(v), Absence: w.book.Absence(v)})
 }
 
 // stateOf is like recordedState, but does not say that an agreement waits for what cannot come.
@@ -168,6 +168,9 @@ func (w Words) stateOf(p *account.Plan) (state, rest string, look text.Look) {
 // recordedState is like [Words.State], but does not call a vote open after its deadline. Scripts read its words.
 func (w Words) recordedState(p *account.Plan) (state, rest string, look text.Look) {
 	v := p.View
+	if v.Version == 0 {
+		return strings.ToUpper(p.Absence.String()), "", text.Plain
+	}
 	if !p.Overdue {
 		return w.State(v)
 	}

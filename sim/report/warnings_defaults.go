@@ -8,6 +8,8 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/surprise"
 )
 
@@ -21,14 +23,13 @@ func OldDefault(ctx context.Context, run *Run, file []byte) *Warning {
 	if twin == nil {
 		return nil
 	}
-	old, now := run.words(), WordsIn(twin.Scenario)
 	for _, a := range run.Report.Plans {
 		i := slices.IndexFunc(twin.Plans, func(b terms.PlanView) bool { return b.ID == a.ID })
 		written := run.Scenario.Plan(a.ID)
 		if i < 0 || written == nil {
 			continue
 		}
-		if change := changeOf(old, now, &a, &twin.Plans[i]); change != "" {
+		if change := changeOf(run, twin, &a, &twin.Plans[i]); change != "" {
 			line := run.Scenario.LineInFile(written.Pos.Line)
 			return &Warning{line, "because this file uses the older format's defaults, " + change, addAtTop("format: 2")}
 		}
@@ -51,16 +52,19 @@ func (r *Run) guessedFormat() string {
 }
 
 // changeOf says how a plan differs from what the present defaults make of it, or returns "".
-func changeOf(old, now Words, a, b *terms.PlanView) string {
-	outcome := func(v *terms.PlanView) string {
+func changeOf(run *Run, twin *sim.Report, a, b *terms.PlanView) string {
+	old, now := run.words(), WordsIn(twin.Scenario)
+	outcome := func(r *sim.Report, v *terms.PlanView) string {
 		if v.Version == 0 {
-			return "never proposed"
+			return account.AbsenceIn(r.Timeline, v.ID).String()
 		}
 		return string(v.Outcome)
 	}
-	switch {
-	case outcome(a) != outcome(b):
-		return fmt.Sprintf("the outcome of %s is %s instead of %s", a.ID, outcome(a), outcome(b))
+	switch is, wouldBe := outcome(run.Report, a), outcome(twin, b); {
+	case a.Version == 0 && b.Version == 0:
+		return ""
+	case is != wouldBe:
+		return fmt.Sprintf("the outcome of %s is %s instead of %s", a.ID, is, wouldBe)
 	case a.Outcome != terms.Adopted:
 		return ""
 	case a.Version != b.Version:

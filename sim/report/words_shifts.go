@@ -16,13 +16,13 @@ func (w Words) eitherWay(p *account.Plan) string {
 	if !p.FailsOtherwise() {
 		return "The plan fails either way: without " + w.theFailures() + ", the outcome would be the same."
 	}
-	state, _, _ := w.State(p.Faultless)
+	state, _ := w.faultlessState(p.Faultless)
 	return "The plan fails either way: without " + w.theFailures() + ", it would " + wouldHave[state] + w.otherFailure(p) + "."
 }
 
 // eitherWayInShort continues the outcome in the last line.
 func (w Words) eitherWayInShort(p *account.Plan) string {
-	state, _, _ := w.State(p.Faultless)
+	state, _ := w.faultlessState(p.Faultless)
 	other := strings.ToLower(state) + w.otherFailure(p)
 	return only(p.HasOtherBlockers(), w.noFrom(p.View)) + " (it fails either way: without faults, " + other + ")"
 }

@@ -13,12 +13,22 @@ import (
 // This file words what would have happened without the faults.
 
 // wouldHave has, for each state of a plan, the words after "would". The keys are those that
-// [Words.State] returns.
+// faultlessState returns.
 var wouldHave = map[string]string{
 	"NEVER PROPOSED": "never have been proposed", "OPEN": "be open", "VETOED": "have been vetoed", "REJECTED": "have been rejected",
 	"LAPSED": "have lapsed", "WITHDRAWN": "have been withdrawn", "WAITS": "be waiting", "IN FORCE": "be in force",
 	"EXPIRED": "have been adopted and then expired", "COLLAPSED": "have been adopted and then collapsed",
-	"REPLACED": "have been adopted and then replaced",
+	"REPLACED": "have been adopted and then replaced", "PROPOSAL REFUSED": "have had its proposal refused",
+	"NEVER COMMITTED": "never have been committed",
+}
+
+// faultlessState is like [Words.State], for a plan in the run without faults.
+func (w Words) faultlessState(v *terms.PlanView) (state, rest string) {
+	if v.Version == 0 {
+		return strings.ToUpper(w.book.FaultlessAbsence(v.ID).String()), ""
+	}
+	state, rest, _ = w.State(v)
+	return state, rest
 }
 
 // technical says what faults did to a plan, and how it fares without them. It returns "" if there is nothing to say.
@@ -65,7 +75,7 @@ func (w Words) withoutFaults(p *account.Plan) string {
 // wouldHave writes what becomes of a plan without the faults that have changed its fate.
 func (w Words) wouldHave(p *account.Plan) string {
 	x := p.Faultless
-	state, rest, _ := w.State(x)
+	state, rest := w.faultlessState(x)
 	switch {
 	case w.scenario != nil && account.IsOverdue(x, w.scenario.End()):
 		return "the nodes could not have closed the vote"

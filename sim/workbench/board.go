@@ -9,6 +9,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
 	"github.com/parley-sim/parley/sim/internal/analyst/tabled"
@@ -259,6 +260,8 @@ func (c *Conference) tab(plan string) tab {
 	if t.Proposed = c.State.Version(plan) > 0; t.Proposed {
 		m := c.standing(plan, true)
 		t.Title, t.Badge, t.Symbol, t.Note = m.Title, m.Badge, m.BadgeSymbol, c.note(plan)
+	} else if why := account.AbsenceIn(c.timeline, plan); why != account.NeverProposed {
+		t.Badge = strings.ToUpper(why.String())
 	}
 	return t
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
 	"github.com/parley-sim/parley/sim/internal/analyst/matrix"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -101,7 +102,11 @@ func (e *Engine) compare(ctx context.Context, q *question) (*comparison, error) 
 // it returns the headline.
 func (c *Conference) refusals(plan string) string {
 	if c.State.Version(plan) == 0 {
-		return "Not proposed."
+		return map[account.NoVersion]string{
+			account.NeverProposed:   "Not proposed.",
+			account.NeverCommitted:  "Never committed.",
+			account.ProposalRefused: "Proposal refused.",
+		}[account.AbsenceIn(c.timeline, plan)]
 	}
 	m, verb := c.standing(plan, true), ""
 	var all []string

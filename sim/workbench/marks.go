@@ -10,6 +10,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -182,7 +183,11 @@ func (c *Conference) pathOf(plan, term string) []string {
 func (c *Conference) verdict(plan string) (pass bool, says string) {
 	v, proposed := c.State.Plan(plan)
 	if !proposed {
-		return false, "This plan is never proposed."
+		return false, map[account.NoVersion]string{
+			account.NeverProposed:   "This plan is never proposed.",
+			account.NeverCommitted:  "The proposal of this plan is never committed.",
+			account.ProposalRefused: "The proposal of this plan is refused.",
+		}[account.AbsenceIn(c.timeline, plan)]
 	}
 	late := slices.DeleteFunc(c.asked(plan, terms.Absent), func(id string) bool { return !c.wouldAccept(&v, id) })
 	pass, says = v.Outcome == terms.Adopted && len(c.asked(plan, terms.Consent))+len(late) == len(c.asked(plan)), c.count(&v, true)

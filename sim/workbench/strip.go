@@ -9,6 +9,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/faultfile"
 	replays "github.com/parley-sim/parley/sim/internal/replay"
 	"github.com/parley-sim/parley/sim/workbench/internal/strip"
@@ -38,7 +39,7 @@ func fateOf(r *sim.Report, plan string) fate {
 	v := &r.Plans[slices.IndexFunc(r.Plans, func(v terms.PlanView) bool { return v.ID == plan })]
 	switch a := v.Agreement; {
 	case v.Version == 0:
-		return fate{"never proposed", Open}
+		return fate{account.AbsenceIn(r.Timeline, plan).String(), Open}
 	case v.Outcome == terms.Open:
 		return fate{"undecided", Open}
 	case a == nil:

@@ -10,6 +10,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/depth"
 	"github.com/parley-sim/parley/sim/internal/faultfile"
 	"github.com/parley-sim/parley/sim/workbench"
@@ -81,7 +82,7 @@ func dropped(t *testing.T, text, plan string, grip object, at int) string {
 		switch {
 		case p.ID != plan:
 		case p.Version == 0:
-			return "never proposed"
+			return account.AbsenceIn(r.Timeline, plan).String()
 		case p.Agreement == nil:
 			return strings.Replace(string(p.Outcome), "open", "undecided", 1)
 		default:

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -93,7 +94,7 @@ func (f *Finding) isElection() bool { return f.Kind == Election || f.Kind == Dra
 func (f *Finding) isLike(g *Finding) bool {
 	sameSort := f.Kind == g.Kind || !f.isElection() && !g.isElection()
 	sameTimes := f.From == g.From && f.For == g.For && f.mostThatHarms() == g.mostThatHarms() && f.hasGap() == g.hasGap()
-	return sameSort && sameTimes && slices.Equal(f.Changes, g.Changes) && slices.Equal(f.Elected, g.Elected)
+	return sameSort && sameTimes && f.hasChangesOf(g) && slices.Equal(f.Elected, g.Elected)
 }
 
 // Sentence says what a finding's fault is, what it changes, and how its run differs.
@@ -212,15 +213,21 @@ func (r *Result) anyOf(equal []*Finding, kind Kind) string {
 }
 
 var (
-	votePhrases = map[terms.Outcome]string{NeverProposed: "is never proposed", terms.Open: "is undecided at the end", terms.Adopted: "is adopted",
+	votePhrases = map[terms.Outcome]string{terms.Open: "is undecided at the end", terms.Adopted: "is adopted",
 		terms.Vetoed: "is vetoed", terms.Rejected: "is rejected", terms.Lapsed: "lapses", terms.Withdrawn: "is withdrawn"}
+	absencePhrases = map[account.NoVersion]string{account.NeverProposed: "is never proposed",
+		account.NeverCommitted: "is never committed", account.ProposalRefused: "has its proposal refused"}
 	agreementPhrases = map[terms.Status]string{terms.Awaiting: "is still not in force at the end",
 		terms.InForce: "is in force at the end",
 		terms.Expired: "expires", terms.Collapsed: "collapses"}
 )
 
-// phrase says how a plan ends: "lapses", "is adopted and expires".
-func (o Outcome) phrase() string {
+// phrase says how a plan ends in a run: "lapses", "is adopted and expires".
+func (p Plan) phrase(run *sim.Report) string {
+	o := p.Outcome
+	if o.Vote == NeverProposed {
+		return absencePhrases[account.AbsenceIn(run.Timeline, p.ID)]
+	}
 	if o.Agreement == "" || o.Agreement == terms.InForce {
 		return votePhrases[o.Vote]
 	}
@@ -252,5 +259,13 @@ func (r *Result) became(equal []*Finding, c Change) string {
 	case c.Vote == c.Was.Vote:
 		return agreementPhrases[c.Agreement]
 	}
-	return c.phrase()
+	return c.phrase(equal[0].run.Report)
+}
+
+// hasChangesOf reports whether two findings have the same changes, and lack the same plans for the same reasons.
+func (f *Finding) hasChangesOf(g *Finding) bool {
+	differs := func(c Change) bool {
+		return c.Vote == NeverProposed && account.AbsenceIn(f.run.Timeline, c.ID) != account.AbsenceIn(g.run.Timeline, c.ID)
+	}
+	return slices.Equal(f.Changes, g.Changes) && !slices.ContainsFunc(f.Changes, differs)
 }

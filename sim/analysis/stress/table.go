@@ -72,7 +72,7 @@ func (f *Finding) hasFaultOf(g *Finding) bool {
 // hasEffectOf reports whether two faults have the same start and length, and do the same to the moves and the plans.
 func (f *Finding) hasEffectOf(g *Finding) bool {
 	sameTimes := f.From == g.From && f.For == g.For && !f.isElection() && !g.isElection()
-	sameResult := slices.Equal(f.Changes, g.Changes) && slices.Equal(f.Elected, g.Elected)
+	sameResult := f.hasChangesOf(g) && slices.Equal(f.Elected, g.Elected)
 	return sameTimes && sameResult && f.explanation.HasSameLines(g.explanation.Comparison)
 }
 
@@ -128,6 +128,9 @@ func (r *Result) outcomeCell(f *Finding) string {
 		if account.Change(c.How) == account.ChangedBound {
 			return r.otherTies([]*Finding{f}, c.ID)
 		}
+		if c.Vote == NeverProposed {
+			return account.AbsenceIn(f.run.Timeline, c.ID).String()
+		}
 		return c.state()
 	}
 	worst := f.worst()
@@ -169,8 +172,6 @@ func (c Change) state() string {
 		return string(c.Agreement) + " sooner"
 	case how != account.ChangedOutcome:
 		return string(c.Agreement) + " for a different reason"
-	case c.Vote == NeverProposed:
-		return "never proposed"
 	case c.Vote == terms.Open: // its deadline can have passed without a quorum
 		return "undecided"
 	case c.Vote != terms.Adopted || c.Was.Vote != terms.Adopted:

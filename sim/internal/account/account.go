@@ -182,6 +182,8 @@ type Plan struct {
 	Stalled bool            // the plan could still change, but the run ended without a quorum, so nothing more was recorded
 	Overdue bool            // the deadline of its vote has passed, and there was no quorum to record that
 
+	Absence NoVersion // why its View has no version, if that is so
+
 	VetoedBy []string // whose vetoes have stopped it; its stored outcome can be "rejected"
 
 	Obstacle *Obstacle // set if it is adopted, and cannot enter into force

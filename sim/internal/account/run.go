@@ -31,6 +31,9 @@ func OfRecord(r *sim.Report, plan string) *Plan {
 	b.End(r.EndedAt)
 	p := b.Plan(planIn(r, plan))
 	p.Overdue = r.NoQuorum && IsOverdue(p.View, r.EndedAt)
+	if p.View.Version == 0 {
+		p.Absence = AbsenceIn(r.Timeline, plan)
+	}
 	return p
 }
 

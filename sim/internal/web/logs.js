@@ -62,7 +62,7 @@ export class Logs {
     const room = Math.max(Math.floor(forBoxes / this.boxWidth), this.exact ? 2 : 5);
     const logs = run.logsAt(t);
     const all = run.members(t).map((c) => ({ c, log: logs[c], name: run.name(c), role: run.role[c].at(t)[0],
-      does: run.roleAt(c, t), term: run.role[c].at(t)[1], ...run.held[c].at(t) }));
+      does: run.roleAt(c, t), term: run.role[c].at(t)[1], ...run.held[c].at(t), commit: run.commitAt(c, t) }));
     const machines = this.exact ? folded(all, this.height) : all;
     const state = JSON.stringify([width, this.back, this.index, this.chosen, run.moves(t), machines.map((m) => ({ ...m, log: [...m.log] }))]);
     this.t = t;
@@ -185,8 +185,9 @@ export class Logs {
     const label = `Entry ${index}, Raft term ${term}`;
     const title = who.length ? `${label}, by ${and(who)}` : label;
     const sharing = machine.others?.length ? `\nNodes with the same log: ${and([name, ...machine.others])}.` : "";
+    const [knows, doubts] = machine.role === DOWN ? ["knew before it went down", "did not know"] : ["knows", "does not know"];
     const known = leftOver ? `It is not committed: ${name}'s snapshot covers a different entry at this index.`
-      : index <= commit ? `${name} knows that it is committed.` : `${name} does not know whether it is committed.`;
+      : index <= commit ? `${name} ${knows} that it is committed.` : `${name} ${doubts} whether it is committed.`;
     const note = rows.length ? `${label}. ${known}` : `${label}. ${what} ${known}${terms}`;
     return this.button(conflicts ? `${look}.conflicts` : look, `${c} ${index} ${term}`,
       isRefused ? `${title}, refused` : title, note + sharing, content, rows);

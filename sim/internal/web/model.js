@@ -246,6 +246,18 @@ export class Run {
     return logs;
   }
 
+  /**
+   * commitAt returns a node's commit index. A crash resets that, so a node that is down has the last one before it.
+   * @param {number} c
+   * @param {number} t
+   * @returns {number}
+   */
+  commitAt(c, t) {
+    const track = this.held[c];
+    if (this.role[c].at(t)[0] !== DOWN) return track.at(t).commit;
+    return track.values.slice(0, track.place(t) + 1).findLast(({ commit }) => commit > 0)?.commit ?? 0;
+  }
+
   /** committedTerm returns the Raft term of the entry that was committed at an index: the one that
       the first machine to commit this index had there. */
   committedTerm(index) {

@@ -172,6 +172,9 @@ func stepOf(item *sim.Item, step *report.Caption, capitals []filmCapital) filmSt
 		s.Plain = step.Plain
 	}
 	who := []string{item.Capital}
+	if item.Entry != nil {
+		who = item.Entry.Nodes
+	}
 	if step.Due != 0 {
 		who = nil // the step is a deadline that passed before the move
 	} else if m := item.Move; m != nil {

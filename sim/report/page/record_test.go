@@ -129,3 +129,35 @@ script:
 	p := browser.Open(t, savePage(t, "", run), wide, 900, false)
 	p.Await(`/Moscow's veto.*is queued.*Deadline of day.3, not committed until now/s.test([...document.querySelectorAll(".story .line")].map(e => e.textContent))`)
 }
+
+// lateConsent is adopted at the same time with and without its fault.
+const lateConsent = `format: 2
+capitals: [north, south, isle]
+procedure: {rule: majority, window: 5d}
+script:
+  - {at: day 1, propose: truce, terms: {buffer: 10 km}, by: north}
+  - {at: day 2, crash: isle}
+  - {at: day 3, consent: truce, by: [south, isle]}
+`
+
+func TestAFaultIsBlamedOnlyForWhatItChanged(t *testing.T) {
+	const unreplaced = `capitals: [north, south, isle]
+script:
+  - {at: day 1, propose: truce, terms: {buffer: 10 km}, by: north}
+  - {at: day 2, consent: truce, by: [south, isle]}
+  - {at: day 10, propose: peace, terms: {buffer: 5 km}, replaces: truce, by: north}
+  - {at: day 11, isolate: isle, for: 5d}
+  - {at: day 12, consent: peace, by: [south, isle]}
+`
+	for file, want := range map[string]string{lateConsent: "whom it binds", unreplaced: "what followed"} {
+		got := ""
+		for _, p := range filmOf(play(t, "s.yaml", []byte(file))).Plans {
+			if p.Plan == "truce" {
+				got = p.ByFault
+			}
+		}
+		if got != "a fault changed "+want {
+			t.Errorf("the page says %q, want that a fault changed %s:\n%s", got, want, file)
+		}
+	}
+}

@@ -60,6 +60,9 @@ type Moment struct {
 
 	record   []terms.Entry
 	contents map[[2]uint64]node.LogEntry // by index and Raft term
+
+	capitals    []string // in the charter's order
+	uncommitted []*uncommitted
 }
 
 // Start returns the moment before the first event of a run.
@@ -67,6 +70,7 @@ func Start(charter *terms.Charter, record []terms.Entry) *Moment {
 	m := &Moment{At: charter.Start, Nodes: map[string]*Node{}, record: record, contents: map[[2]uint64]node.LogEntry{}}
 	for i := range charter.Capitals {
 		m.Nodes[charter.Capitals[i].ID] = &Node{log: map[uint64]uint64{}}
+		m.capitals = append(m.capitals, charter.Capitals[i].ID)
 	}
 	return m
 }
@@ -76,7 +80,10 @@ func Start(charter *terms.Charter, record []terms.Entry) *Moment {
 var AddEvent func(m *Moment, event any)
 
 // Introduce notes what an entry is, before any node stores it.
-func (m *Moment) Introduce(e node.LogEntry) { m.contents[[2]uint64{e.Index, e.RaftTerm}] = e }
+func (m *Moment) Introduce(e node.LogEntry) {
+	m.contents[[2]uint64{e.Index, e.RaftTerm}] = e
+	m.follow(e)
+}
 
 // WasStored reports whether any node has ever had a move in its log.
 func (m *Moment) WasStored(move node.LogMove) bool {
@@ -102,6 +109,7 @@ func (m *Moment) Store(n *Node, first, last, raftTerm uint64) {
 	for i := first; i <= last && m.contents[[2]uint64{i, raftTerm}].Index > 0; i++ {
 		n.log[i] = raftTerm
 	}
+	m.noteHolder(n)
 }
 
 // Delete removes entries from the node's log.

@@ -61,7 +61,7 @@ function keysOfNodes() {
 /** @returns {Key[]} */
 function keysOfLogs() {
   return [
-    [[2, 3].map((term) => h(`i.box.sure.term-${term}`)), "The node knows that the entry is committed. The colour shows its Raft term."],
+    [[2, 3].map((term) => h(`i.box.sure.term-${term}`)), "The node knows that the entry is committed, or knew it before it crashed. The colour shows its Raft term."],
     [h("i.box.term-2"), "The node has stored the entry, but does not know whether it is committed"],
     [h("i.box.of-refused"), "The voting rules refused the entry's move"],
     [h("i.box.conflicts.term-2"), "The node is behind: another node has a different entry at this index"],

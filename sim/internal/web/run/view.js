@@ -231,7 +231,8 @@ function placesOf(runs) {
   const places = all.map(({ run, i, step }) => {
     at[run.place] = i;
     const look = step.detail ? "detail" : SIGN_BY_COLOUR[colourOf(kindOf(step))];
-    const isOfNodes = step.machine && step.kind !== "waiting"; // without its wait, a timely move would seem late
+    const isOfMove = ["waiting", "stored", "overwritten"].includes(step.kind);
+    const isOfNodes = step.machine && !isOfMove; // without its wait, a timely move would seem late
     return { at: [...at], run, look, sign: look, ...timeOf(step.at, run), text: step.text, story: isOfNodes ? "" : step.text,
       then: step.lines?.filter((line) => !line.detail && !line.machine).map((line) => line.text) };
   });

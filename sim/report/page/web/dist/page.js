@@ -696,6 +696,17 @@
       }
       return logs;
     }
+    /**
+     * commitAt returns a node's commit index. A crash resets that, so a node that is down has the last one before it.
+     * @param {number} c
+     * @param {number} t
+     * @returns {number}
+     */
+    commitAt(c, t12) {
+      const track = this.held[c];
+      if (this.role[c].at(t12)[0] !== DOWN) return track.at(t12).commit;
+      return track.values.slice(0, track.place(t12) + 1).findLast(({ commit }) => commit > 0)?.commit ?? 0;
+    }
     /** committedTerm returns the Raft term of the entry that was committed at an index: the one that
         the first machine to commit this index had there. */
     committedTerm(index) {
@@ -1484,7 +1495,8 @@
         role: run.role[c].at(t12)[0],
         does: run.roleAt(c, t12),
         term: run.role[c].at(t12)[1],
-        ...run.held[c].at(t12)
+        ...run.held[c].at(t12),
+        commit: run.commitAt(c, t12)
       }));
       const machines = this.exact ? folded(all, this.height) : all;
       const state = JSON.stringify([width, this.back, this.index, this.chosen, run.moves(t12), machines.map((m) => ({ ...m, log: [...m.log] }))]);
@@ -1615,7 +1627,8 @@
       const title = who.length ? `${label}, by ${and(who)}` : label;
       const sharing = machine.others?.length ? `
 Nodes with the same log: ${and([name, ...machine.others])}.` : "";
-      const known = leftOver ? `It is not committed: ${name}'s snapshot covers a different entry at this index.` : index <= commit ? `${name} knows that it is committed.` : `${name} does not know whether it is committed.`;
+      const [knows, doubts] = machine.role === DOWN ? ["knew before it went down", "did not know"] : ["knows", "does not know"];
+      const known = leftOver ? `It is not committed: ${name}'s snapshot covers a different entry at this index.` : index <= commit ? `${name} ${knows} that it is committed.` : `${name} ${doubts} whether it is committed.`;
       const note = rows.length ? `${label}. ${known}` : `${label}. ${what} ${known}${terms}`;
       return this.button(
         conflicts ? `${look}.conflicts` : look,
@@ -6539,7 +6552,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   }
   function keysOfLogs() {
     return [
-      [[2, 3].map((term) => h(`i.box.sure.term-${term}`)), "The node knows that the entry is committed. The colour shows its Raft term."],
+      [[2, 3].map((term) => h(`i.box.sure.term-${term}`)), "The node knows that the entry is committed, or knew it before it crashed. The colour shows its Raft term."],
       [h("i.box.term-2"), "The node has stored the entry, but does not know whether it is committed"],
       [h("i.box.of-refused"), "The voting rules refused the entry's move"],
       [h("i.box.conflicts.term-2"), "The node is behind: another node has a different entry at this index"],
@@ -7252,7 +7265,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     const places = all.map(({ run, i, step }) => {
       at3[run.place] = i;
       const look = step.detail ? "detail" : SIGN_BY_COLOUR[colourOf(kindOf(step))];
-      const isOfNodes = step.machine && step.kind !== "waiting";
+      const isOfMove = ["waiting", "stored", "overwritten"].includes(step.kind);
+      const isOfNodes = step.machine && !isOfMove;
       return {
         at: [...at3],
         run,
