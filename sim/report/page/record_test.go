@@ -74,10 +74,10 @@ script:
 		{"{at: 1h, isolate: moscow}; {at: 2h, veto: a, by: moscow}; {at: 3d, heal: everything}; {at: 4d, propose: b, by: london}",
 			"a ! adopted · due to a fault .* a: adopted .* A partition isolated Moscow and kept its veto from counting", "b ! adopted ·"},
 		{"{at: 1h, veto: a, by: moscow}; {at: 2h, amend: a, set: {days: 5}, by: london}; {at: 3h, amend: a, set: {days: 2}, by: london}",
-			"Moscow silent, counted as consent it had vetoed version 1 .* for Moscow: it had vetoed version 1, which has the same terms", "fault"},
+			"Moscow silent, counted as consent it had vetoed version 1 .* for Moscow: it had vetoed version 1, which has the same terms", " fault"},
 		{"{at: 1h, isolate: moscow}; {at: 2h, consent: a, by: moscow}; {at: 3h, veto: a, by: moscow}",
 			"Moscow's consent to a and Moscow's veto of a were not recorded in time.* its vote was not recorded in time", "its consent"},
-		{"{at: 3d, veto: a, by: moscow}", "Moscow silent, counted as consent its veto was refused .* for Moscow: its veto came after .* and was refused", "fault"},
+		{"{at: 3d, veto: a, by: moscow}", "Moscow silent, counted as consent its veto was refused .* for Moscow: its veto came after .* and was refused", " fault"},
 		{"{at: 1h, crash: [london, moscow]}; {at: 1d, veto: a, by: moscow}",
 			"Undecided. The crash of .* left the nodes unable to commit.* Kyiv no vote recorded.* Moscow not counted due to a fault", "will"},
 	} {
