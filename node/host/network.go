@@ -62,6 +62,8 @@ type Network struct {
 	simulated bool
 	impaired  map[string][]api.Fault // see Impaired
 	machines  map[string]Machine     // of the capitals in Running
+
+	recordFormat int // the highest format in the records of those capitals
 }
 
 // Network asks all capitals for their status, and makes them try their lines to each other.
@@ -114,6 +116,7 @@ func networkOf(m *members) *Network {
 		n.Members = append(n.Members, x.ID)
 		if x.Answered() {
 			n.Running, n.machines[x.ID] = append(n.Running, x.ID), x
+			n.recordFormat = max(n.recordFormat, x.vouching.recordFormat)
 		} else {
 			n.Down = append(n.Down, x.ID)
 		}
@@ -164,82 +167,6 @@ func (n *Network) Machines() (all []Machine) {
 // connected reports whether two capitals run and reach each other. A running capital reaches itself.
 func (n *Network) connected(a, b string) bool { return n.runs(a) && n.runs(b) && !n.Broken(a, b) }
 
-// Quorum returns how many voters are a majority.
-func (n *Network) Quorum() int { return len(n.Voters)/2 + 1 }
-
-// CanLead reports whether a capital votes, and reaches a quorum directly.
-func (n *Network) CanLead(id string) bool {
-	reached := 0
-	for _, voter := range n.Voters {
-		if n.connected(id, voter) {
-			reached++
-		}
-	}
-	return slices.Contains(n.Voters, id) && reached >= n.Quorum()
-}
-
-// HasQuorum reports whether any capital can lead.
-func (n *Network) HasQuorum() bool { return slices.ContainsFunc(n.Running, n.CanLead) }
-
-// CanElect reports whether there is a leader, or waiting may bring one. Raft elects no capital
-// whose log lacks a committed entry, even if no other reaches a quorum. See also BlockedElection.
-func (n *Network) CanElect() bool {
-	if n.BlockedElection != nil {
-		return false
-	}
-	return n.Leader != "" || slices.ContainsFunc(n.Running, func(id string) bool { return n.CanLead(id) && !n.behind(id) })
-}
-
-// behind reports whether the log of a capital ends before an entry that another has applied.
-func (n *Network) behind(id string) bool {
-	x := n.machines[id]
-	return slices.ContainsFunc(n.Running, func(other string) bool {
-		return n.machines[other].History == x.History && n.machines[other].AppliedIndex > x.LastIndex
-	})
-}
-
-// CanRecord reports whether a capital can record a move, now or after an election.
-func (n *Network) CanRecord(id string) bool {
-	return n.ReachesQuorum(id) && n.CanElect() && !slices.Contains(n.Expelled, id)
-}
-
-// ReachesQuorum reports whether a capital reaches the leader, directly or through one other capital.
-// Before an election, any capital that can lead counts.
-func (n *Network) ReachesQuorum(id string) bool {
-	reaches := func(target string) bool {
-		return slices.ContainsFunc(n.Running, func(relay string) bool { return n.connected(id, relay) && n.connected(relay, target) })
-	}
-	if n.Leader != "" {
-		return reaches(n.Leader)
-	}
-	return slices.ContainsFunc(n.Running, func(other string) bool { return n.CanLead(other) && reaches(other) })
-}
-
-// Unreachable returns the running capitals that a running capital does not reach.
-func (n *Network) Unreachable(id string) (ids []string) {
-	for _, other := range n.Running {
-		if n.runs(id) && n.Broken(id, other) {
-			ids = append(ids, other)
-		}
-	}
-	return ids
-}
-
-// CutOff reports whether a capital runs, but reaches no quorum and has a broken line to another
-// that runs. If too few voters run, mending lines would not help, so no capital is cut off.
-func (n *Network) CutOff(id string) bool {
-	if known := n.machines[id].Leader; slices.Contains(n.Down, known) { // it may follow a leader that only the client cannot reach
-		return false
-	}
-	running := 0
-	for _, voter := range n.Voters {
-		if n.runs(voter) {
-			running++
-		}
-	}
-	return running >= n.Quorum() && len(n.Unreachable(id)) > 0 && !n.ReachesQuorum(id)
-}
-
 // whyWaiting returns x.Why, corrected by what the network shows. A capital that lacks its record and
 // hears no leader cannot know that there is one: it reports a time-out, or advises a restore.
 func (n *Network) whyWaiting(x *Machine) string {
@@ -261,10 +188,12 @@ func (n *Network) Settled() bool {
 	if n.Leader == "" && n.CanElect() {
 		return false
 	}
+	heartbeating := those(n.Voters, func(id string) bool { return n.machines[id].State != Waiting })
 	for id, x := range n.machines {
 		follows := x.Leader == n.Leader && x.State != Waiting && x.AppliedIndex >= n.machines[n.Leader].AppliedIndex
 		switch {
-		case id == n.Leader:
+		case id == n.Leader, n.Hindrance(id) == NeedsUpgrade:
+		case x.State == leader && n.Leader == "" && n.surplus(id, heartbeating) >= 0: // it stays, but commits nothing
 		case x.State == leader, slices.Contains(n.Down, x.Leader), n.connected(id, n.Leader) && !follows:
 			return false
 		}

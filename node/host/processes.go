@@ -309,15 +309,17 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 	return &failure{fmt.Sprintf("%s cannot start, because %s was deleted, moved or replaced", c.Charter.Conference, c.WhatIsGone()), ErrFolderGone}
 }
 
-// storageErrors returns the storage errors of the machines if half of them or more have one, and nil otherwise.
+// storageErrors returns the storage errors of the machines if the others are no quorum, and nil otherwise.
 func storageErrors(machines []Machine) error {
 	var errs []error
+	var failed []string
 	for i := range machines {
 		if x := &machines[i]; x.StorageError != "" {
+			failed = append(failed, x.ID)
 			errs = append(errs, fmt.Errorf("%s could not write to its disk: %s", x.ID, x.StorageError))
 		}
 	}
-	if 2*len(errs) < len(machines) {
+	if HasQuorumWithout(votersOf(machines, nil), failed) {
 		return nil
 	}
 	return errors.Join(errs...)
@@ -343,13 +345,12 @@ func lostMajority(machines []Machine) []string {
 			lost = append(lost, machines[i].ID)
 		}
 	}
-	isLost := func(id string) bool { return slices.Contains(lost, id) }
 	for i := range machines {
 		voters := machines[i].voters
-		if isLost(machines[i].ID) || len(voters) == 0 { // it may not know who votes now
+		if machines[i].lost || len(voters) == 0 { // it may not know who votes now
 			continue
 		}
-		if 2*len(slices.DeleteFunc(slices.Clone(voters), isLost)) > len(voters) {
+		if HasQuorumWithout(voters, lost) {
 			return nil
 		}
 		result = lost

@@ -299,7 +299,7 @@ func readState(ctx context.Context, reader *api.Client, consistency node.Consist
 }
 
 // HasMajority reports whether a majority of the capitals that vote in Raft runs: more than half of
-// them have answered, or a leader with a majority has.
+// them have answered, or a leader with a majority has. Whether they can commit is for Network to say.
 func (st *ConferenceStatus) HasMajority() bool {
 	return 2*st.Answered > st.Voters || st.Consistency == "linearizable"
 }

@@ -48,6 +48,10 @@ func (s *Session) DownText(n *host.Network) string {
 // is "" while healing the links may be enough.
 func (s *Session) RestoreText(n *host.Network) string {
 	b := n.BlockedElection
+	lost := console.Those(n.Voters, func(id string) bool { return n.Hindrance(id) == host.LacksRecord })
+	if len(lost) < len(n.Voters) && !host.HasQuorumWithout(n.Voters, lost) {
+		b = &host.BlockedElection{Lost: lost}
+	}
 	if b == nil || b.BrokenLinks || len(b.Down)+len(b.Lost) == 0 {
 		return ""
 	}

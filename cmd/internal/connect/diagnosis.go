@@ -94,8 +94,7 @@ func (s *Session) lacksQuorumWithout(absent []string) bool {
 		return false
 	}
 	voters := s.voters()
-	left := console.Those(voters, func(id string) bool { return !slices.Contains(absent, id) })
-	return len(voters) > 0 && 2*len(left) <= len(voters)
+	return len(voters) > 0 && !host.HasQuorumWithout(voters, absent)
 }
 
 // voters returns the voting nodes, or nil if they are not known.

@@ -16,8 +16,19 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// QuorumText says who has a quorum, and who leads.
-func QuorumText(n *host.Network) string {
+// QuorumText says who has a quorum, who leads, and which running voters do not count.
+func QuorumText(n *host.Network) string { return quorumAndLeader(n) + HinderedText(n) }
+
+// HinderedText says why running voters do not count toward the quorum. It is "" if all do.
+func HinderedText(n *host.Network) string {
+	causes := console.NamesOf(n.Hindered(), func(id string) string { return id + " " + string(n.Hindrance(id)) })
+	if len(causes) == 0 {
+		return ""
+	}
+	return "Not counted toward the quorum: " + strings.Join(causes, "; ") + ".\n"
+}
+
+func quorumAndLeader(n *host.Network) string {
 	needed := fmt.Sprintf("%d of %s needed", n.Quorum(), text.Count(len(n.Voters), "voting node"))
 	ids := console.Those(n.Running, n.CanRecord)
 	for i, id := range ids {
@@ -157,7 +168,10 @@ func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
 		return "no node is responding. " + s.DownAdvice(n.Down...)
 	case len(n.Voters) == 0:
 		return ""
-	case len(n.Voters)-len(down) < n.Quorum():
+	case !n.HasQuorum() && len(n.Hindered()) > 0:
+		cause := fmt.Sprintf("no quorum (%d of %s needed).\n", n.Quorum(), text.Count(len(n.Voters), "voting node"))
+		return strings.TrimRight(cause+HinderedText(n)+s.LinesText(n)+s.DownText(n), ".\n")
+	case !host.HasQuorumWithout(n.Voters, down):
 		cause := fmt.Sprintf("no quorum (%d of %s needed): no response from %s. %s",
 			n.Quorum(), text.Count(len(n.Voters), "voting node"), console.And(down), s.DownAdvice(down...))
 		if broken {
@@ -171,6 +185,9 @@ func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
 	case n.CutOff(capital):
 		return fmt.Sprintf("%s's node is running but cannot reach a quorum (unreachable: %s). %s",
 			s.nameOf(capital), console.And(n.Unreachable(capital)), advice)
+	case n.Hindrance(capital) != "" && !n.CanRecord(capital):
+		cause := fmt.Sprintf("%s's node %s.\n", s.nameOf(capital), n.Hindrance(capital))
+		return strings.TrimRight(cause+s.LinesText(n)+s.DownText(n), ".\n")
 	case broken && !n.HasQuorum():
 		return "no node can reach a quorum because of broken links. " + advice
 	case broken && n.Leader == "":
@@ -211,7 +228,7 @@ func (s *Session) NoMajority(st *host.ConferenceStatus) string {
 		return "No quorum: too few nodes responded. Moves cannot be committed. " + s.DownAdvice(st.Network.Down...) + "."
 	}
 	return fmt.Sprintf("No quorum: %d of %d voting nodes responded (%d needed). Moves cannot be committed. %s.",
-		st.Answered, st.Voters, st.Voters/2+1, s.DownAdvice(st.Network.Down...))
+		st.Answered, st.Voters, st.Network.Quorum(), s.DownAdvice(st.Network.Down...))
 }
 
 // CheckReachable returns an error if the capital's own interface accepts no connections.

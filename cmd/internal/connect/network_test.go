@@ -10,8 +10,9 @@ import (
 // TestNoMajority checks that a number of capitals is named only if the record says who votes.
 func TestNoMajority(t *testing.T) {
 	for known, want := range map[bool]string{true: "1 of 4 voting nodes responded (3 needed)", false: "too few nodes responded"} {
-		got := (&Session{Client: &host.Client{}, Config: &host.Config{}}).NoMajority(&host.ConferenceStatus{Network: &host.Network{}, Answered: 1,
-			Voters: 4, VotersKnown: known})
+		n := &host.Network{Voters: []string{"a", "b", "c", "d"}}
+		st := &host.ConferenceStatus{Network: n, Answered: 1, Voters: 4, VotersKnown: known}
+		got := (&Session{Client: &host.Client{}, Config: &host.Config{}}).NoMajority(st)
 		if !strings.Contains(got, want) {
 			t.Errorf("VotersKnown = %t: got %q, want %q in it", known, got, want)
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/cmd/internal/notes"
+	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 )
@@ -33,7 +34,9 @@ type story struct {
 	refused  []*terms.Move   // without an entry; the simulator would accept them
 	stopped  []*terms.Move   // they failed because nodes were stopped, which is no fault
 	hasLost  map[seat]bool   // the capital's last vote on the plan was lost
-	nodes    int
+	members  []string
+	voters   []string
+	cut      map[[2]string]bool // by sender and receiver
 }
 
 // seat is a capital in the vote on a plan.
@@ -42,7 +45,10 @@ type seat struct{ plan, capital string }
 // storyOf takes notes that [notes.Place] has returned.
 func storyOf(record []terms.Entry, noted []notes.Note) *story {
 	s := &story{lags: map[string]terms.Duration{}, expelled: map[string]bool{}, hasLost: map[seat]bool{}}
-	s.nodes = len(record[0].Move.Charter.Capitals)
+	s.cut = map[[2]string]bool{}
+	for _, c := range record[0].Move.Charter.Capitals {
+		s.admit(&c)
+	}
 	for i := range record {
 		for ; len(noted) > 0 && noted[0].Length <= uint64(i); noted = noted[1:] {
 			s.takeNote(&noted[0], min(noted[0].Time, record[i].Move.Time))
@@ -53,6 +59,18 @@ func storyOf(record []terms.Entry, noted []notes.Note) *story {
 		s.takeNote(&noted[i], noted[i].Time)
 	}
 	return s
+}
+
+func (s *story) admit(c *terms.Capital) {
+	s.members = append(s.members, c.ID)
+	if c.VotesInRaft() {
+		s.voters = append(s.voters, c.ID)
+	}
+}
+
+func (s *story) expel(id string) {
+	isIt := func(other string) bool { return other == id }
+	s.members, s.voters = slices.DeleteFunc(s.members, isIt), slices.DeleteFunc(s.voters, isIt)
 }
 
 func (s *story) add(a act) {
@@ -83,6 +101,11 @@ func (s *story) takeEntry(e *terms.Entry) {
 	for _, event := range e.Result.Events {
 		if event.Kind == terms.EventExpelled || event.Kind == terms.EventAdmitted {
 			s.expelled[event.Capitals[0]] = event.Kind == terms.EventExpelled
+		}
+		if event.Kind == terms.EventExpelled {
+			s.expel(event.Capitals[0])
+		} else if event.Kind == terms.EventAdmitted && m.Admit != nil {
+			s.admit(m.Admit)
 		}
 		s.lags[event.Plan] = max(s.lags[event.Plan], s.earliest.Sub(m.Time))
 	}
@@ -127,7 +150,9 @@ func (s *story) isDueToStop(n *notes.Note, crashed []string) bool {
 	if slices.Contains(crashed, n.Move.Capital) {
 		return false
 	}
-	endsQuorum := func(down []string) bool { return 2*len(down) >= s.nodes }
+	endsQuorum := func(down []string) bool {
+		return !host.AssumeNetwork(s.members, s.voters, down, s.cut).CanRecord(n.Move.Capital)
+	}
 	lacksStopped := len(n.Stopped) > 0 && endsQuorum(n.Down) && !endsQuorum(crashed)
 	return slices.Contains(n.Stopped, n.Move.Capital) || lacksStopped
 }
@@ -137,6 +162,10 @@ func (s *story) addFault(f *scenarios.Fault, at terms.Instant) {
 		at = max(at, s.lostAt+1) // a fault that is over in the second of a move would not be told as its cause
 	}
 	switch f.Kind {
+	case scenarios.FaultCut, scenarios.FaultIsolate, scenarios.FaultPartition, scenarios.FaultHeal:
+		for _, link := range f.AffectedLinks(s.members) {
+			s.cut[[2]string{link.From, link.To}] = f.Kind != scenarios.FaultHeal
+		}
 	case scenarios.FaultCrash:
 		s.crashed = append(s.crashed, f.Capitals...)
 	case scenarios.FaultRestart:

@@ -151,3 +151,22 @@ func savedFaults(t *testing.T, typed *Typed) (saved []string) {
 	}
 	return saved
 }
+
+func TestAMoveThatLackedStoppedVotersIsLeftOut(t *testing.T) {
+	cut := &scenarios.Fault{Kind: scenarios.FaultCut, Links: []scenarios.Link{{From: "b", To: "a"}}}
+	for name, test := range map[string]struct {
+		stopped []string
+		faults  []notes.Note
+	}{
+		"observers run": {stopped: []string{"b", "c"}},
+		"a link is cut": {[]string{"c"}, []notes.Note{{Length: 1, Fault: cut}}},
+	} {
+		s := parsed(t, "capitals: {a: {}, b: {}, c: {}, d: {role: observer}, e: {role: observer}}")
+		record := []terms.Entry{{Move: terms.Move{Verb: terms.VerbCharter, Charter: &s.Charter}}}
+		move := &terms.Move{Capital: "a", Verb: terms.VerbSay}
+		failed := notes.Note{Length: 1, Move: move, Down: test.stopped, Stopped: test.stopped}
+		if got := storyOf(record, append(test.faults, failed)); len(got.stopped) != 1 {
+			t.Errorf("%s: the failed move is kept, and the scenario would commit it", name)
+		}
+	}
+}

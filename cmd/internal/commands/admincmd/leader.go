@@ -26,7 +26,7 @@ func noLeader(s *connect.Session, st *host.ConferenceStatus) string {
 	switch {
 	case !st.HasMajority():
 		return strings.TrimSpace("the cluster has no leader. " + s.NoMajority(st) + "\n" + lines)
-	case lines == "" && n.BlockedElection == nil:
+	case lines == "" && n.BlockedElection == nil && len(n.Hindered()) == 0:
 		return ""
 	}
 	return strings.TrimSpace("the cluster has no leader. " + connect.QuorumText(n) + lines + s.DownText(n))

@@ -7,7 +7,8 @@ import (
 )
 
 func TestRemovalDoesNotWaitWithAQuorum(t *testing.T) {
-	enough := &host.Network{Voters: []string{"a", "b", "c", "d"}, Down: []string{"c"}, Leader: "a"}
+	voters := []string{"a", "b", "c", "d"}
+	enough := host.AssumeNetwork(voters, voters, []string{"c"}, nil)
 	if got := removalWaitsFor(enough, "d"); got != nil {
 		t.Errorf("two of three are a quorum, but the removal waits for %v", got)
 	}

@@ -187,3 +187,87 @@ func TestCommandsDoWhatAScriptDoes(t *testing.T) {
 	}
 	m.Want(0, "record --width 200", said...)
 }
+
+// quorumClaim is what a fault command says about the cluster that it leaves.
+type quorumClaim struct {
+	Quorum    bool
+	CanRecord []string `json:"can_record"`
+}
+
+// checkedFault injects a fault, and commits a move at each node that the command names in the quorum.
+func checkedFault(t *testing.T, m harness.LocalCluster, command string) (claim quorumClaim) {
+	t.Helper()
+	output := m.Want(0, command+" --json")
+	if err := json.Unmarshal([]byte(output[strings.Index(output, "{"):]), &claim); err != nil {
+		t.Fatal(err)
+	}
+	t.Logf("%s: %+v", command, claim)
+	for _, id := range claim.CanRecord {
+		m.Want(0, "say hello --as "+id)
+	}
+	return claim
+}
+
+func wipeDisks(t *testing.T, m harness.LocalCluster, ids ...string) {
+	t.Helper()
+	m.Want(0, "crash "+strings.Join(ids, " "))
+	for _, id := range ids {
+		if err := os.RemoveAll(filepath.Join(m.Folder, id, "data")); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// TestNamedQuorumsCommitAndSparesAreReal cuts, wipes and crashes at random among three voters and an observer.
+func TestNamedQuorumsCommitAndSparesAreReal(t *testing.T) {
+	t.Parallel()
+	seeds, ids := depth.Cases(uint64(6)), fiveCapitals[:4]
+	if testing.Short() {
+		seeds = 2
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint("seed", seed), func(t *testing.T) {
+			m, file := harness.NewLocalCluster(t)
+			const scenario = "capitals: {north: {}, south: {}, isle: {}, lake: {role: observer}}"
+			if err := os.WriteFile(file, []byte(scenario), 0o600); err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(func() { _ = harness.ParleyCommand(t, ".", "down", "--data", m.Folder).Run() })
+			harness.RunParley(t, 0, "up", file, "--data", m.Folder, "--detach")
+			random := rand.New(rand.NewPCG(seed, 1))
+			for _, kind := range random.Perm(3) {
+				order := random.Perm(len(ids))
+				a, b := ids[order[0]], ids[order[1]]
+				command := []string{"cut " + a + " " + b, "crash " + a, "restart " + a}[kind]
+				if strings.HasPrefix(command, "restart") {
+					wipeDisks(t, m, a)
+				}
+				checkedFault(t, m, command)
+				if !strings.Contains(m.Want(0, "status"), "can tolerate") {
+					continue
+				}
+				for _, voter := range ids[:3] {
+					if len(checkedFault(t, m, "crash "+voter).CanRecord) == 0 {
+						t.Fatalf("status tolerates a failure, but no quorum is left without %s", voter)
+					}
+					m.Want(0, "restart "+voter)
+				}
+			}
+		})
+	}
+}
+
+func TestEmptyDisksAreNoQuorum(t *testing.T) {
+	t.Parallel()
+	m := harness.UpDetached(t, "ash", "birch", "cedar")
+	wipeDisks(t, m, "birch", "cedar")
+	for _, step := range [][2]string{{"birch", "parley restart"}, {"cedar", "parley restore"}} {
+		if checkedFault(t, m, "restart "+step[0]).Quorum {
+			t.Errorf("a quorum is reported after the restart of %s", step[0])
+		}
+		cause := step[0] + " has no complete record"
+		m.Eventually(0, "status", cause, step[1])
+		m.Eventually(3, "say hello --as ash", cause, step[1])
+		m.Eventually(3, "say hello --as birch", cause, step[1])
+	}
+}
