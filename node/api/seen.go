@@ -122,7 +122,7 @@ func (s *server) versionSeen(ctx context.Context, plan string, given answerTime)
 	case text.Made == nil:
 		return seenAnswer{}, nil
 	case text.Version > 1:
-		return cannotTell(plan, text.Version), nil
+		return s.cannotTell(plan, text.Version), nil
 	case s.isLater(text.Made.Move.Time, given):
 		return seenAnswer{Refusal: fmt.Sprintf("%.64s was proposed while this move was already pending: %s", plan, readAgain)}, nil
 	}
@@ -131,9 +131,13 @@ func (s *server) versionSeen(ctx context.Context, plan string, given answerTime)
 
 const readAgain = "review the plan and vote again"
 
-func cannotTell(plan string, present int) seenAnswer {
+func (s *server) cannotTell(plan string, present int) seenAnswer {
+	why := ""
+	if s.hadBeforeRestart(plan) && s.texts.of(plan).version == 0 {
+		why = ", because the node has restarted"
+	}
 	return seenAnswer{Refusal: fmt.Sprintf("the move specifies no version, and its node cannot tell which version of %.64s was "+
-		"read. The current version is %d: %s", plan, present, readAgain)}
+		"read%s. The current version is %d: %s", plan, why, present, readAgain)}
 }
 
 // versionIn returns the last version of a plan that was in this capital's log, or 0. What the capital

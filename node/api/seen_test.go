@@ -63,6 +63,7 @@ func TestWhichVersionAnAnswerGoesTo(t *testing.T) {
 		{"miss write consent", false, ""},
 		{"miss write write read consent", false, ""},
 		{"write read restart write fail-to-read consent", false, terms.RefusedUnseen},
+		{"write restart write consent", false, terms.RefusedUnseen},
 		{"write read restart fail-to-read consent", false, ""},
 		{"write read write fail-to-read consent", false, terms.RefusedVersion},
 		{"write read draft consent", false, ""},
@@ -115,6 +116,9 @@ func TestWhichVersionAnAnswerGoesTo(t *testing.T) {
 			}
 			if a.Code != c.want || c.want == terms.RefusedVersion && !strings.Contains(a.Reason, readAgain) {
 				t.Errorf("%s (lacks: %v, until known: %v): got %q: %s; want %q", c.steps, c.lacks, untilKnown, a.Code, a.Reason, c.want)
+			}
+			if a.Refused && strings.Contains(a.Reason, "restarted") != strings.Contains(c.steps, "restart") {
+				t.Errorf("%s: the refusal has the wrong cause: %s", c.steps, a.Reason)
 			}
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"os"
 	"slices"
 	"sync"
 
@@ -91,6 +92,8 @@ func readLog(ctx context.Context, x *Machine, from *api.Client, to uint64, limit
 	switch {
 	case err == nil:
 		return NodeLog{Log: log, Read: true}
+	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, os.ErrDeadlineExceeded):
+		unread.Why = "the request timed out"
 	case !errors.As(err, &problem):
 		unread.Why = err.Error()
 	case problem.Status == http.StatusNotFound:

@@ -171,3 +171,18 @@ func TestATypedMoveAnswersWithItsRowOfTheLog(t *testing.T) {
 		}
 	}
 }
+
+func TestLogTellsATimeoutInWords(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m := harness.UpDetached(t, "north", "south", "isle")
+	m.Want(0, "chair north")
+	_, all := openCluster(t, m.Folder)
+	sendSignal(t, all[2].config, sigStop)
+	defer sendSignal(t, all[2].config, sigCont)
+	_, out := m.Try("log", "--wait", "300ms")
+	harness.WantText(t, out, "Allow more with --wait")
+	if regexp.MustCompile(`deadline exceeded|/v1/|dial tcp`).MatchString(out) {
+		t.Errorf("got a raw error: %s", out)
+	}
+}
