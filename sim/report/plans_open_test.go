@@ -17,6 +17,7 @@ func reportOf(t *testing.T, file string) (*report.Run, string) {
 
 func TestOpenVoteSaysWhatItWaitsFor(t *testing.T) {
 	const north, veto = "at: 1d, consent: truce, by: north", "rule: majority, veto: north"
+	const failsLate = veto + ", window: 40d, decides: fails-at-deadline"
 	for name, c := range map[string]struct{ procedure, steps, want string }{
 		"a capital without a veto": {veto, north, `awaits all votes.* enough consents so far, but the vote is waiting ` +
 			`for South. It waits even for capitals without a veto. There is no deadline.*all have voted.*"call" move\.`},
@@ -28,10 +29,14 @@ func TestOpenVoteSaysWhatItWaitsFor(t *testing.T) {
 		"a majority": {"rule: majority", "at: 1d, say: Wait, by: north",
 			"waiting for more consents, which North and South can give"},
 		"a veto": {veto, "at: 1d, veto: truce, by: north", "cannot pass unless it is amended.*also waiting for South"},
+		"all have voted": {failsLate, "at: 1d, veto: truce, by: north; at: 2d, consent: truce, by: south",
+			"The wait ends when the plan gets the votes that it needs, at the deadline"},
+		"the last vote would not end it": {failsLate, "at: 1d, veto: truce, by: north",
+			"The wait ends when the plan gets the votes that it needs and all have voted"},
 		"a departure": {"rule: unanimous", north + "; at: 2d, leave: true, by: south",
 			"waiting for South to return to the talks"},
 		"a condition": {veto, north + "; at: 2d, consent: truce, by: south, if: {plan: pause, is: adopted}",
-			"waiting for South.* does not count until its condition is met"},
+			"waiting for South.* does not count until its condition is met.*ends when each voter has a vote that counts"},
 	} {
 		if _, got := reportOf(t, scriptedFile(c.procedure, c.steps, "")); !regexp.MustCompile(c.want).MatchString(got) {
 			t.Errorf("%s: got %s\nwant %s", name, got, c.want)
@@ -52,6 +57,22 @@ func TestOpenVoteOnAClusterNamesTheCommand(t *testing.T) {
 	for _, want := range []string{"waiting for South", `"parley call truce"`} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("got\n%s\nwant %s", &out, want)
+		}
+	}
+}
+
+func TestPlanLineWaitsOnlyIfThePlanCanPass(t *testing.T) {
+	for verb, want := range map[string]string{
+		"consent": "; waiting for South",
+		"veto":    "; cannot pass as the votes stand; no vote recorded from South",
+	} {
+		run, _ := reportOf(t, scriptedFile("rule: majority, veto: north", "at: 1d, "+verb+": truce, by: north", ""))
+		words := report.WordsForCommands(&run.Scenario.Charter)
+		for i := range run.Report.Record {
+			words.Take(&run.Report.Record[i])
+		}
+		if got := words.PlanLine(&run.Report.Plans[0]); !strings.HasSuffix(got, want) {
+			t.Errorf("after a %s: got %q, want %q", verb, got, want)
 		}
 	}
 }
