@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"sync"
 
 	"github.com/parley-sim/parley/sim/bubble"
 	"github.com/parley-sim/parley/sim/worker"
@@ -22,6 +23,7 @@ type Env struct {
 
 	Redacts bool      // the command writes a party's copy, so no old file may be left beside an output
 	outputs []*output // see [Env.Reserve]
+	printed *sync.Map // see [Env.SuppressRepeats]
 }
 
 // NodeArguments is the command that runs a capital while a scenario is played on a cluster.

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/signal"
 	"strings"
+	"sync"
 	"syscall"
 
 	"github.com/urfave/cli/v2"
@@ -20,10 +21,28 @@ import (
 // PrintErr writes a text to standard error, with one newline at the end. On a terminal, it wraps the text.
 func (e *Env) PrintErr(format string, args ...any) {
 	message := text.Clean(fmt.Sprintf(format, args...))
+	if e.IsRepeat(message) {
+		return
+	}
 	if fd, ok := Terminal(e.Stderr); ok {
 		message = wrapMessage(message, widthOf(fd))
 	}
 	_, _ = fmt.Fprintln(e.Stderr, message)
+}
+
+// SuppressRepeats makes [Env.PrintErr] print each message only once, until stop is called.
+func (e *Env) SuppressRepeats() (stop func()) {
+	e.printed = new(sync.Map)
+	return func() { e.printed = nil }
+}
+
+// IsRepeat notes that a warning is about to be printed, and reports whether [Env.SuppressRepeats] leaves it out.
+func (e *Env) IsRepeat(warning string) bool {
+	if e.printed == nil {
+		return false
+	}
+	_, isRepeat := e.printed.LoadOrStore(warning, true)
+	return isRepeat
 }
 
 // Notices returns a writer that prints each write as [Env.PrintErr] does.

@@ -63,6 +63,7 @@ func (j *joint) inTurn(e *console.Env, c *cli.Context, makers []string, makeMove
 	if err := checkMakers(c, makers); err != nil {
 		return err
 	}
+	defer e.SuppressRepeats()() // each turn reads the same command line, and finds the same warnings
 	worst := sim.StatusHeld
 	for i, id := range makers {
 		if err := c.Set("as", id); err != nil {
