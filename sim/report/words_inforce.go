@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/inforce"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -44,6 +45,48 @@ func (w Words) TermsInForce(plans []terms.PlanView) inforce.Told {
 	}
 	return t
 }
+
+// WithWaitingReplacements adds a note for each replacement that waits for capitals, unless the table has one.
+// Like [Words.Book], it is for Parley's own packages.
+func (w Words) WithWaitingReplacements(t inforce.Told, plans []terms.PlanView) inforce.Told {
+	noted := t.Contradictions[:min(len(t.Contradictions), mostContradictions)]
+	isNoted := func(x account.Replacement) bool {
+		pair := [2]string{x.Old, x.Successor}
+		return slices.ContainsFunc(noted, func(c inforce.Contradiction) bool { return c.Plans == pair })
+	}
+	waiting := slices.DeleteFunc(w.waitingReplacements(plans), isNoted)
+	t.Notes = slices.Concat(w.ReplacementNotes(waiting), t.Notes)
+	return t
+}
+
+// waitingReplacements lists the adopted replacements that lack capitals. It does not ask the book, because on a
+// cluster the record can be older than the plans.
+func (w Words) waitingReplacements(plans []terms.PlanView) (all []account.Replacement) {
+	lasting := map[string]*terms.Agreement{}
+	for i := range plans {
+		if hasLastingAgreement(&plans[i]) {
+			lasting[plans[i].ID] = plans[i].Agreement
+		}
+	}
+	for _, v := range plans {
+		draft := w.DraftOf(v.ID, v.Version)
+		if lasting[v.ID] == nil || draft == nil {
+			continue
+		}
+		for _, id := range draft.Replaces {
+			old := lasting[id]
+			if old == nil {
+				continue
+			}
+			if missing := old.NotBoundBy(v.Agreement); missing != nil {
+				all = append(all, account.Replacement{Old: id, Successor: v.ID, OldStatus: old.Status, Missing: missing})
+			}
+		}
+	}
+	return all
+}
+
+func hasLastingAgreement(v *terms.PlanView) bool { return v.Agreement != nil && !isOver(v.Agreement) }
 
 const contradictionRemedy = `To end an earlier agreement, name it in a new plan, with "replaces" or --replaces.`
 

@@ -146,6 +146,9 @@ func TestLivePageMarksWhatItHasNotObserved(t *testing.T) {
 	if px := browser.Eval[int](p, gap); px != 0 {
 		t.Errorf("the leader's bar begins %d px after the time that was not observed", px)
 	}
+	if px := browser.Eval[float64](p, `document.querySelector("rect.unobserved").getBBox().height`); px > 5 {
+		t.Errorf("the time that was not observed is an area of height %v px, want a thin line", px)
+	}
 	press(p, "Home")
 	got := browser.Eval[string](p, textOf(".machines"))
 	if !strings.Contains(got, "not being observed") || strings.Contains(got, "no Raft leader") || strings.Contains(got, "not responding") {

@@ -34,7 +34,7 @@ func PlanCommands(e *console.Env) []*cli.Command {
 		Name: "terms", Usage: "show the agreed terms that are in force", Description: termsHelp,
 		Flags: console.WithText(connect.ReadFlags()...),
 		Action: showPlans(e, func(t connect.ToldPlans) (any, string) {
-			return t.InForceJSON, cmp.Or(t.InForceText, "No terms are in force.\n")
+			return t.InForceJSON, cmp.Or(t.TermsAlone, "No terms are in force.\n")
 		}),
 	}}
 }

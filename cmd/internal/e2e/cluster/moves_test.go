@@ -213,3 +213,38 @@ func TestAMoveDropsNoFlagSilently(t *testing.T) {
 	m.Do(0, "consent", "exchange", "--as", "kyiv,moscow")
 	harness.WantText(t, m.Do(0, "plan", "truce").Out, "truce v1: ADOPTED")
 }
+
+func TestAReplacementIsExplainedWherePeopleAct(t *testing.T) {
+	t.Parallel()
+	m := harness.LocalCluster{T: t, Folder: t.TempDir()}
+	t.Cleanup(func() { _ = harness.ParleyCommand(t, ".", "down", "--data", m.Folder).Run() })
+	harness.RunParley(t, 0, "up", "ash", "birch", "cedar", "--rule", "majority", "--detach", "--data", m.Folder)
+	m.Want(0, "propose truce --set buffer=10km --as all")
+	m.Want(1, "amend truce --set buffer=5km --as ash", "--replaces")
+	m.Want(0, "propose peace --replaces truce --set border=open --as ash")
+	m.Want(0, "consent peace --as birch", "peace does not replace truce until it also binds Cedar")
+	m.Want(0, "terms", "truce stays in force: peace does not bind Cedar.")
+	m.Want(0, "consent peace --as cedar", "REPLACED by peace")
+	if out := m.Want(0, "terms"); strings.Contains(out, "Cedar") {
+		t.Errorf("the replacement is complete, but: %s", out)
+	}
+	if out := m.Want(1, "amend truce --set buffer=5km --as ash"); strings.Contains(out, "--replaces") {
+		t.Errorf("the agreement has ended, but: %s", out)
+	}
+}
+
+func TestSeveralCapitalsGetAWarningOnce(t *testing.T) {
+	t.Parallel()
+	m := harness.StartCluster(t)
+	m.Do(0, "propose", "truce", "--as", "london")
+	m.Do(0, "amend", "truce", "--drop", "force", "--as", "london")
+	for _, id := range []string{"kyiv", "moscow"} {
+		m.Do(0, "plan", "truce", "--as", id)
+	}
+	if got := m.Do(0, "consent", "truce", "--as", "kyiv,moscow").Stderr; strings.Count(got, "no --version given") != 1 {
+		t.Errorf("want one warning, got:\n%s", got)
+	}
+	if got := m.Do(0, "expel", "moscow", "--as", "all").Out; strings.Count(got, "The voting rules do not change") != 1 {
+		t.Errorf("want one warning about the expulsion, got:\n%s", got)
+	}
+}

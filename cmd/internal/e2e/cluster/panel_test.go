@@ -222,3 +222,30 @@ func TestThePanelAmendsAndCallsTheChosenPlan(t *testing.T) {
 	p.run("Call the vote")
 	p.awaitText(".commands code", "parley call truce --version 3 --as north")
 }
+
+func TestThePanelExplainsAReplacement(t *testing.T) {
+	skipIfShort(t)
+	m := harness.LocalCluster{T: t, Folder: filepath.Join(t.TempDir(), "talks")}
+	p := openPanel(t, "--data", m.Folder, "ash", "birch", "cedar")
+	propose := "propose truce --as all"
+	for i := range 12 {
+		propose += fmt.Sprintf(" --set zone%d=closed", i)
+	}
+	m.Want(0, propose)
+	p.awaitText(".standing", "Terms in force")
+	p.press("Propose a plan…", "truce")
+	p.fill("Name", "peace")
+	p.fill("term zone1", "open")
+	p.press("Drop")
+	p.run("Propose as Ash")
+	p.awaitText(".panel .replaces", "Replaces truce")
+	p.Await(`((el) => {
+		el.closest(".step-form").scrollTop = 0;
+		const { left, bottom } = el.getBoundingClientRect();
+		return document.elementFromPoint(left + 5, bottom - 5) === el;
+	})(document.querySelector(".panel .replaces"))`)
+	m.Want(0, "consent peace --as birch,cedar", "REPLACED by peace")
+	if out := m.Want(0, "terms", "zone1 open"); strings.Count(out, "closed") != 10 {
+		t.Errorf("want the 10 terms that were neither edited nor dropped, got: %s", out)
+	}
+}

@@ -177,11 +177,11 @@ export class Drawing {
     this.label(RANK.text, "faint", beside);
   }
 
-  /** drawUnobserved shades the time before a live page began, which would otherwise seem to have had no leader. */
+  /** drawUnobserved marks the time before a live page began, which would otherwise seem to have had no leader. */
   drawUnobserved() {
     const { frame, run } = this;
     const right = frame.xOf(run.start + Math.floor(run.observedFrom / 1000));
-    const box = { left: frame.left, right, top: frame.lanesTop, bottom: frame.height };
+    const box = { left: frame.left, right, top: frame.lanesTop, bottom: frame.lanesTop + 3 };
     this.shapes.push(s("rect.unobserved", rectOf(box)));
     const texts = ["Raft leader not observed", "not observed"];
     this.label(RANK.usual - 1, "faint", frame.lanes.flatMap(({ y }) => within(box, y - 6, texts, true)));

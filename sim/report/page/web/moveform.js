@@ -23,6 +23,7 @@ import { textOf } from "../../../internal/web/run/texts.js";
  * @property {string} [newValue]
  * @property {string[]} [citing]
  * @property {string[]} [replaces] the agreements that a proposal replaces
+ * @property {string[][]} [inherited] the terms of those agreements, in the form of given
  */
 /** @typedef {{id: string, name: string, given: string, text: string, values: string[]}} Term given is "" if it is new */
 
@@ -53,7 +54,7 @@ export class MoveForm {
    */
   constructor(draft, choices, onchange) {
     /** @type {Draft} each change replaces it */
-    this.draft = { edits: [], newTerm: "", newValue: "", citing: [], replaces: [], ...draft };
+    this.draft = { edits: [], newTerm: "", newValue: "", citing: [], replaces: [], inherited: [], ...draft };
     this.choices = choices;
     this.onchange = onchange;
   }
@@ -78,9 +79,12 @@ export class MoveForm {
     const before = new Map((this.draft.given ?? planned).map(([id, name, given]) => [id, { name, given }]));
     const declared = new Map(Object.entries(this.choices.values));
     const edits = new Map(this.draft.edits);
-    return [...new Set([...before.keys(), ...declared.keys(), ...edits.keys()])].map((id) => {
-      const { name, given } = before.get(id) ?? { name: id, given: "" };
-      return { id, name, given, text: edits.get(id) ?? given, values: declared.get(id) ?? [] };
+    const oldTerms = this.scenarioPlan ? [] : this.draft.inherited; // a plan of the scenario has its own
+    const inherited = new Map(oldTerms.map(([id, name, value]) => [id, { name, value }]));
+    return [...new Set([...before.keys(), ...inherited.keys(), ...declared.keys(), ...edits.keys()])].map((id) => {
+      const old = inherited.get(id);
+      const { name, given } = before.get(id) ?? { name: old?.name ?? id, given: "" };
+      return { id, name, given, text: edits.get(id) ?? old?.value ?? given, values: declared.get(id) ?? [] };
     });
   }
 
@@ -158,7 +162,7 @@ export class MoveForm {
   rows(run, name) {
     const { verb, plan, version } = this.draft;
     const heading = h("h2", {}, `${name} ${WORDS[verb].does} `, version ? `${plan} v${version}` : "a plan");
-    if (verb === "propose") return [heading, this.planRows(run), this.termRows(), this.replacesRow(run)];
+    if (verb === "propose") return [heading, this.planRows(run), h("div", {}, this.replacesRow(run)), this.termRows()];
     return [heading, verb === "amend" ? this.termRows() : this.citingRow()];
   }
 
@@ -212,24 +216,33 @@ export class MoveForm {
     const inForce = run.course.spans.filter((span) => span.kind === "in-force" && span.open);
     const ids = new Set([...inForce.map((span) => span.plan), ...this.draft.replaces]);
     const offers = [...ids].sort().map((id) => ({ id, name: id }));
-    return offers.length > 0 && row("Replaces:", this.toggles("replaces", offers));
+    const toggle = (/** @type {string} */ id) => this.replace(run, toggled(this.draft.replaces, id));
+    return offers.length > 0 && row("Replaces:", buttons("replaces", offers, this.draft.replaces, toggle));
+  }
+
+  /**
+   * replace fills the unedited fields with the terms of the agreements, since a term that is left out would end.
+   * @param {Run} run
+   * @param {string[]} replaces
+   */
+  replace(run, replaces) {
+    const plans = replaces.flatMap((id) => run.plans.get(id)?.at(Infinity) ?? []);
+    this.change({ replaces, inherited: plans.flatMap((plan) => versionOf(run, plan).given) });
   }
 
   citingRow() {
     const terms = this.terms.filter(({ given }) => given);
-    return terms.length > 0 && row("citing", this.toggles("citing", terms));
+    const toggle = (/** @type {string} */ id) => this.change({ citing: toggled(this.draft.citing, id) });
+    return terms.length > 0 && row("citing", buttons("citing", terms, this.draft.citing, toggle));
   }
+}
 
-  /**
-   * @param {"citing" | "replaces"} list
-   * @param {{id: string, name: string}[]} options
-   */
-  toggles(list, options) {
-    return buttons(list, options, this.draft[list], (id) => {
-      const ids = this.draft[list];
-      this.change({ [list]: ids.includes(id) ? ids.filter((other) => other !== id) : [...ids, id] });
-    });
-  }
+/**
+ * @param {string[]} ids
+ * @param {string} id
+ */
+function toggled(ids, id) {
+  return ids.includes(id) ? ids.filter((other) => other !== id) : [...ids, id];
 }
 
 /** @param {Term} term */

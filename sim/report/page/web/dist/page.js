@@ -6229,11 +6229,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const beside = frame.lanes.flatMap(({ y }) => [{ text, x: x - 5, y: y - 6, anchor: "end" }, { text, x: x + 5, y: y - 6 }]);
       this.label(RANK.text, "faint", beside);
     }
-    /** drawUnobserved shades the time before a live page began, which would otherwise seem to have had no leader. */
+    /** drawUnobserved marks the time before a live page began, which would otherwise seem to have had no leader. */
     drawUnobserved() {
       const { frame, run } = this;
       const right = frame.xOf(run.start + Math.floor(run.observedFrom / 1e3));
-      const box = { left: frame.left, right, top: frame.lanesTop, bottom: frame.height };
+      const box = { left: frame.left, right, top: frame.lanesTop, bottom: frame.lanesTop + 3 };
       this.shapes.push(s("rect.unobserved", rectOf(box)));
       const texts = ["Raft leader not observed", "not observed"];
       this.label(RANK.usual - 1, "faint", frame.lanes.flatMap(({ y }) => within(box, y - 6, texts, true)));
@@ -7520,7 +7520,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {() => void} onchange
      */
     constructor(draft, choices, onchange) {
-      this.draft = { edits: [], newTerm: "", newValue: "", citing: [], replaces: [], ...draft };
+      this.draft = { edits: [], newTerm: "", newValue: "", citing: [], replaces: [], inherited: [], ...draft };
       this.choices = choices;
       this.onchange = onchange;
     }
@@ -7542,9 +7542,12 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const before = new Map((this.draft.given ?? planned).map(([id, name, given]) => [id, { name, given }]));
       const declared = new Map(Object.entries(this.choices.values));
       const edits = new Map(this.draft.edits);
-      return [.../* @__PURE__ */ new Set([...before.keys(), ...declared.keys(), ...edits.keys()])].map((id) => {
-        const { name, given } = before.get(id) ?? { name: id, given: "" };
-        return { id, name, given, text: edits.get(id) ?? given, values: declared.get(id) ?? [] };
+      const oldTerms = this.scenarioPlan ? [] : this.draft.inherited;
+      const inherited = new Map(oldTerms.map(([id, name, value]) => [id, { name, value }]));
+      return [.../* @__PURE__ */ new Set([...before.keys(), ...inherited.keys(), ...declared.keys(), ...edits.keys()])].map((id) => {
+        const old = inherited.get(id);
+        const { name, given } = before.get(id) ?? { name: old?.name ?? id, given: "" };
+        return { id, name, given, text: edits.get(id) ?? old?.value ?? given, values: declared.get(id) ?? [] };
       });
     }
     /** added is what the fields of a new term hold, with the listed term of that name, if there is one. */
@@ -7614,7 +7617,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     rows(run, name) {
       const { verb, plan, version } = this.draft;
       const heading = h("h2", {}, `${name} ${WORDS2[verb].does} `, version ? `${plan} v${version}` : "a plan");
-      if (verb === "propose") return [heading, this.planRows(run), this.termRows(), this.replacesRow(run)];
+      if (verb === "propose") return [heading, this.planRows(run), h("div", {}, this.replacesRow(run)), this.termRows()];
       return [heading, verb === "amend" ? this.termRows() : this.citingRow()];
     }
     /** @param {Run} run */
@@ -7667,23 +7670,27 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const inForce = run.course.spans.filter((span) => span.kind === "in-force" && span.open);
       const ids = /* @__PURE__ */ new Set([...inForce.map((span) => span.plan), ...this.draft.replaces]);
       const offers = [...ids].sort().map((id) => ({ id, name: id }));
-      return offers.length > 0 && row("Replaces:", this.toggles("replaces", offers));
+      const toggle = (id) => this.replace(run, toggled(this.draft.replaces, id));
+      return offers.length > 0 && row("Replaces:", buttons("replaces", offers, this.draft.replaces, toggle));
+    }
+    /**
+     * replace fills the unedited fields with the terms of the agreements, since a term that is left out would end.
+     * @param {Run} run
+     * @param {string[]} replaces
+     */
+    replace(run, replaces) {
+      const plans = replaces.flatMap((id) => run.plans.get(id)?.at(Infinity) ?? []);
+      this.change({ replaces, inherited: plans.flatMap((plan) => versionOf2(run, plan).given) });
     }
     citingRow() {
       const terms = this.terms.filter(({ given }) => given);
-      return terms.length > 0 && row("citing", this.toggles("citing", terms));
-    }
-    /**
-     * @param {"citing" | "replaces"} list
-     * @param {{id: string, name: string}[]} options
-     */
-    toggles(list, options) {
-      return buttons(list, options, this.draft[list], (id) => {
-        const ids = this.draft[list];
-        this.change({ [list]: ids.includes(id) ? ids.filter((other) => other !== id) : [...ids, id] });
-      });
+      const toggle = (id) => this.change({ citing: toggled(this.draft.citing, id) });
+      return terms.length > 0 && row("citing", buttons("citing", terms, this.draft.citing, toggle));
     }
   };
+  function toggled(ids, id) {
+    return ids.includes(id) ? ids.filter((other) => other !== id) : [...ids, id];
+  }
   function isSet({ given, text }) {
     return text.trim() !== "" && text.trim() !== given.trim();
   }
@@ -7933,9 +7940,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const opener = (word) => this.button("btn", `${word}…`, true, () => answer(word.toLowerCase()));
       const skip = this.button("link", "Skip to the next deadline", true, (key) => this.commands.run(key, { verb: "skip" }));
       const isOpen = plan.outcome === "open";
+      const replaced = textOf(this.view.run, plan)?.replaces;
       return [
         h("h2", {}, `${name}'s move `, h("span.sub", {}, `on ${plan.title} v${plan.version}`, !isOpen && `, ${plan.result}`)),
         h("p.opts.even", {}, this.moveButton("Consent", "consent"), ["Object", "Veto", "Amend"].map(opener)),
+        Boolean(replaced) && h("p.replaces", {}, `Replaces ${replaced}`),
         h("p.opts.apart", {}, propose, skip),
         // above the rows that an update can add or remove
         isOpen && row(this.moveButton("Call the vote", "call"), h("span.sub", {}, "closes it as the votes stand")),
