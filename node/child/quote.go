@@ -3,6 +3,7 @@ package child
 import (
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -10,6 +11,20 @@ import (
 // Quote writes a path or another argument as it must stand in a command that a user pastes into a
 // shell: sh, or on Windows cmd and PowerShell. A plain argument stays as it is.
 func Quote(argument string) string { return quoteFor(runtime.GOOS, argument) }
+
+// ShellLine returns the parley command with these arguments, as a user can paste it into a shell.
+// A list of plain words, such as north,south, gets no quotes.
+func ShellLine(arguments ...string) string {
+	needsQuotes := func(word string) bool { return Quote(word) != word }
+	line := "parley"
+	for _, argument := range arguments {
+		if slices.ContainsFunc(strings.Split(argument, ","), needsQuotes) {
+			argument = Quote(argument)
+		}
+		line += " " + argument
+	}
+	return line
+}
 
 func quoteFor(system, argument string) string {
 	plain := "._/-:+"

@@ -266,9 +266,8 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 		}
 		if lost := client.lostAndNeeded(ctx, machines); len(lost) > 0 {
 			return fmt.Errorf("%d of %d nodes have lost their record: %s. Without them, no leader can be elected. "+
-				`To continue with the other nodes' record, run "parley down --data %s", `+
-				`then "parley restore %[4]s --data %[4]s --without %[5]s", and then "parley up --data %[4]s"`,
-				len(lost), len(machines), strings.Join(lost, ", "), child.Quote(c.Folder), strings.Join(lost, ","))
+				"To continue with the other nodes' record, %s",
+				len(lost), len(machines), strings.Join(lost, ", "), c.howToRestoreWithout(lost))
 		}
 		if failed := storageErrors(machines); failed != nil && time.Since(began) > electionTime {
 			return fmt.Errorf("the record cannot be written. Check the disk, and run \"parley up\" again:\n%w", failed)
@@ -287,9 +286,8 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 		}
 		if len(ids) > 0 {
 			errs = append(errs, fmt.Errorf("in %s, these directories are missing: %s. Copy them back. If you have no copy, "+
-				`continue without these capitals: run "parley down --data %s", `+
-				`then "parley restore %[3]s --data %[4]s --without %s", and then "parley up --data %[3]s"`,
-				c.Folder, strings.Join(ids, ", "), child.Quote(c.Folder), child.Quote(c.Folder), strings.Join(ids, ",")))
+				"continue without these capitals: %s",
+				c.Folder, strings.Join(ids, ", "), c.howToRestoreWithout(ids)))
 		}
 		waiting := map[string][]string{} // the capitals that cannot vote in Raft yet, by the reason
 		for _, x := range machines {
@@ -356,4 +354,12 @@ func lostMajority(machines []Machine) []string {
 		result = lost
 	}
 	return result
+}
+
+// howToRestoreWithout names the commands that continue the record without the given capitals' nodes.
+func (c *Conference) howToRestoreWithout(ids []string) string {
+	return fmt.Sprintf(`run "%s", then "%s", and then "%s"`,
+		child.ShellLine("down", "--data", c.Folder),
+		child.ShellLine("restore", c.Folder, "--data", c.Folder, "--without", strings.Join(ids, ",")),
+		child.ShellLine("up", "--data", c.Folder))
 }

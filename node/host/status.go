@@ -12,6 +12,7 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -224,8 +225,9 @@ func (st *ConferenceStatus) findHistory() {
 		switch {
 		case leaderTerms[x.History] > 0:
 			x.Why += fmt.Sprintf("But this history has a leader, too, so moves are recorded in both. First save this record: "+
-				`"parley backup --at %s -o FILE". Then stop the node, rename its data directory (%s), `+
-				"and start the node again to fetch the other nodes' record", x.ID, x.Data)
+				`"%s". Then stop the node, rename its data directory (%s), `+
+				"and start the node again to fetch the other nodes' record",
+				child.ShellLine("backup", "--at", x.ID, "-o", "FILE"), x.Data)
 		case leaderTerms[st.History] > 0:
 			x.Why += fmt.Sprintf("Stop the node, rename its data directory (%s), "+
 				"and start the node again to fetch the other nodes' record", x.Data)

@@ -8,6 +8,8 @@ import (
 	"net/url"
 	"strings"
 	"time"
+
+	"github.com/parley-sim/parley/node/child"
 )
 
 // Errors for certificates and keys. This package usually adds details to them, such as the id of
@@ -166,5 +168,6 @@ func ExpiryNotice(capital string, until, now time.Time) string {
 
 // howToRenew says with which command a person renews the certificate of a capital.
 func howToRenew(capital string) string {
-	return `renew it on the machine that has the cluster's ca.key: "parley rotate certificate --as ` + capital + `"`
+	command := child.ShellLine("rotate", "certificate", "--as", capital)
+	return `renew it on the machine that has the cluster's ca.key: "` + command + `"`
 }

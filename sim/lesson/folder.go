@@ -15,6 +15,7 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/lessons"
@@ -180,7 +181,7 @@ func Open(dir string) (*Folder, error) {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, inputf("%s is not an exercise directory: missing %s. If you deleted this file from exercise N, "+
 			`restore it with "parley lesson start N %s --missing". Your other files will not be changed`,
-			dir, StateFile, ShellWord(dir))
+			dir, StateFile, child.Quote(dir))
 	case err != nil && !isMalformed(err):
 		return nil, &InputError{err}
 	}
@@ -194,7 +195,7 @@ func Open(dir string) (*Folder, error) {
 	if err != nil {
 		return nil, inputf("cannot read %s: %w. If you edited this file, "+
 			`delete it and run "parley lesson start N %s --missing", where N is the exercise number. This keeps your work, `+
-			"but resets the check and hint counts", file, err, ShellWord(dir))
+			"but resets the check and hint counts", file, err, child.Quote(dir))
 	}
 	return f, nil
 }
@@ -202,6 +203,8 @@ func Open(dir string) (*Folder, error) {
 // ShellWord returns a folder's path as it must be written in a command. If the path has a character
 // other than letters, digits and "._/-", it gets quotation marks, because a shell may give this
 // character a meaning.
+//
+// Deprecated: Use [child.Quote].
 func ShellWord(dir string) string {
 	plain := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("._/-", r) }
 	switch {
@@ -250,7 +253,7 @@ func (f *Folder) Files() (map[string][]byte, error) {
 	}
 	return nil, inputf("%s is missing %s (found %.400q). If you renamed a file, change its name back. Otherwise, "+
 		`run "parley lesson start %s %s --missing" to restore only the missing files`,
-		f.Dir, strings.Join(missing, " and "), strings.Join(present, ", "), f.origin(), ShellWord(f.Dir))
+		f.Dir, strings.Join(missing, " and "), strings.Join(present, ", "), f.origin(), child.Quote(f.Dir))
 }
 
 // shortName returns the number of an exercise or, if it has none, its id.
@@ -264,7 +267,7 @@ func shortName(l *lessons.Lesson) string {
 // origin returns the argument with which parley lesson start finds the exercise of a folder.
 func (f *Folder) origin() string {
 	if f.Lesson.Number == 0 {
-		return ShellWord(filepath.Join(f.Dir, StateFile))
+		return child.Quote(filepath.Join(f.Dir, StateFile))
 	}
 	return shortName(f.Lesson)
 }

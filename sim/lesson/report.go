@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -56,9 +57,9 @@ func (g *Grade) commandsToBeginAgain() string {
 	dir, _ = filepath.Abs(dir) // fails only if the present folder was deleted
 	exercise, name := fmt.Sprint(g.Lesson.Number), filepath.Base(dir)
 	if g.Lesson.Number == 0 { // the progress has a copy of the exercise
-		exercise = ShellWord(filepath.Join(name, StateFile))
+		exercise = child.Quote(filepath.Join(name, StateFile))
 	}
-	return text.Clean(fmt.Sprintf("  cd %s\n  parley lesson start %s %s --again", ShellWord(filepath.Dir(dir)), exercise, ShellWord(name))) + "\n"
+	return text.Clean(fmt.Sprintf("  cd %s\n  parley lesson start %s %s --again", child.Quote(filepath.Dir(dir)), exercise, child.Quote(name))) + "\n"
 }
 
 // write writes a line with the points, and the feedback below it.

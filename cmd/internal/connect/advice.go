@@ -116,8 +116,9 @@ func (s *Session) nextStep(down []string) string {
 	case quorumMissing:
 		return fmt.Sprintf("Directories missing from %s: %s. The other nodes cannot form a quorum. "+
 			"Copy the directories back, and run %s.\n"+
-			`If you have no copy, first run "parley down --data %s" and "parley restore %[4]s --data %[4]s --without %s"`,
-			s.Folder, names, s.startCommand("up"), child.Quote(s.Folder), strings.Join(d.capitals, ","))
+			`If you have no copy, first run "%s" and "%s"`,
+			s.Folder, names, s.startCommand("up"), child.ShellLine("down", "--data", s.Folder),
+			child.ShellLine("restore", s.Folder, "--data", s.Folder, "--without", strings.Join(d.capitals, ",")))
 	}
 	step := "To start " + names + ", run " + s.startCommand("restart")
 	if s.hasRemoteNodes() {

@@ -159,9 +159,10 @@ func RunningElsewhere(ctx context.Context, c *host.Conference) (elsewhere *host.
 // refusalOfCopy says why a command for a folder was not sent to the nodes that answer.
 func refusalOfCopy(folder string, elsewhere *host.ElsewhereError) error {
 	if elsewhere.Gone {
+		backup := child.ShellLine("backup", "-o", "FILE", "--local", "--data", folder,
+			"--as", elsewhere.Capital, "--at", elsewhere.Capital, "--api", elsewhere.API)
 		return console.Usagef("%v. Its moves are not being saved in %s, so nothing was done.\nTo save its record, run:\n"+
-			"  parley backup -o FILE --local --data %s --as %s --at %[4]s --api %s\n%s",
-			elsewhere, folder, child.Quote(folder), elsewhere.Capital, elsewhere.API, StopAdvice(elsewhere))
+			"  %s\n%s", elsewhere, folder, backup, StopAdvice(elsewhere))
 	}
 	refusal := fmt.Sprintf("nothing was done, because this command is for %s, but %v.\nTo use the running cluster, specify --data %s",
 		folder, elsewhere, child.Quote(elsewhere.Folder))

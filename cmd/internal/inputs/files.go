@@ -13,6 +13,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/scenarios"
@@ -51,7 +52,8 @@ func Read(e *console.Env, name string) (*Source, error) {
 		return nil, CheckNoRecord(name)
 	}
 	if err != nil && IsSheet(name) && !strings.EqualFold(filepath.Ext(name), ".txt") {
-		return nil, fmt.Errorf("%s is a spreadsheet, not a scenario. To convert it, run: parley import %[1]s -o NAME.yaml", name)
+		return nil, fmt.Errorf("%s is a spreadsheet, not a scenario. To convert it, run: %s",
+			name, child.ShellLine("import", name, "-o", "NAME.yaml"))
 	}
 	if err == nil && (!utf8.Valid(text) || bytes.IndexByte(text, 0) >= 0) { // traces and sweeps store the text in JSON
 		saved, _ := textfile.Decode(text) // Parse has decoded it, too

@@ -10,7 +10,6 @@ import (
 	"unicode"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/node/child"
 )
 
 // What a page can run. No flag here names a file, an address or another cluster.
@@ -65,11 +64,6 @@ func looksLikeFlag(text string) bool { return strings.IndexAny(text, "-–—") 
 
 // cannotBePasted reports whether a terminal would act on a character, even between quotes.
 func cannotBePasted(r rune) bool { return unicode.IsControl(r) && r != '\n' }
-
-// shellLine writes a command so that it can be pasted into a shell.
-func shellLine(args []string) string {
-	return "parley " + strings.Join(console.NamesOf(args, child.Quote), " ")
-}
 
 // commandResult is what the page shows of a command that has ended.
 type commandResult struct {

@@ -22,7 +22,7 @@ var layers = []struct{ who, mustNotImport, why string }{
 
 	{"node/terms", "ours libraries os log math/rand/... net io/fs runtime", "the rules are a pure state machine"},
 	{"node/hlog node/peers node/storage node/identity node/child node/textfile node/internal/system node/internal/fault",
-		"ours -node/textfile -node/internal/system", "these know no moves"},
+		"ours -node/child -node/textfile -node/internal/system", "these know no moves"},
 	{"node/disk", "ours -node/hlog -node/storage -node/textfile -node/internal/system", "stores know no moves"},
 	{"node/record node/internal/...", "ours -node/terms -node/storage -node/internal/...", "applying moves is apart from agreeing on them"},
 	{"node/wire", "node/terms node/record node/api node/host node/disk", "the port between capitals knows no moves"},

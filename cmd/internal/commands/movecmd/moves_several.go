@@ -2,6 +2,7 @@ package movecmd
 
 import (
 	"context"
+	"strconv"
 	"strings"
 
 	"github.com/urfave/cli/v2"
@@ -87,10 +88,10 @@ func (j *joint) inTurn(e *console.Env, c *cli.Context, makers []string, makeMove
 // adviseAlone says how to repeat the move of one capital, and not those of the others.
 func adviseAlone(e *console.Env, id string, j *joint) {
 	if m := j.consent; m != nil {
-		e.PrintErr("parley: to retry that move, use this command instead: parley consent %s --version %d --as %s",
-			child.Quote(m.Plan), m.Version, id)
+		e.PrintErr("parley: to retry that move, use this command instead: %s",
+			child.ShellLine("consent", m.Plan, "--version", strconv.Itoa(m.Version), "--as", id))
 	} else {
-		e.PrintErr("parley: to retry only that move, use --as %s", id)
+		e.PrintErr("parley: to retry only that move, use --as %s", child.Quote(id))
 	}
 }
 

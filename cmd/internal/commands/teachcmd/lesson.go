@@ -11,6 +11,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim/lesson"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -253,7 +254,7 @@ func goThere(dir string) string {
 // withArgs returns a command with its arguments, so that people can type it.
 func withArgs(command string, args []string) string {
 	for _, a := range args {
-		command += " " + lesson.ShellWord(a)
+		command += " " + child.Quote(a)
 	}
 	return command
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/lesson"
@@ -111,5 +112,6 @@ func (l *lessonCall) pack(args []string) error {
 	if err := l.WriteBytes(file, packed); err != nil {
 		return err
 	}
-	return l.Print("Wrote %s. Students can open it under Exercises in the browser, or run: parley lesson start %[1]s\n", file)
+	return l.Print("Wrote %s. Students can open it under Exercises in the browser, or run: %s\n",
+		file, child.ShellLine("lesson", "start", file))
 }

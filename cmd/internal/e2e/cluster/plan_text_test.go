@@ -4,6 +4,9 @@ package cluster
 
 import (
 	"os"
+	"os/exec"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -66,4 +69,42 @@ func TestAFailedRepeatOfAVoteChangesNothing(t *testing.T) {
 	if plan := m.Want(0, "plan truce"); strings.Contains(plan, "not recorded") || strings.Contains(plan, "retry") {
 		t.Errorf("a vote that counts is shown as lost: %s", plan)
 	}
+}
+
+// wantPasted gives sh the command that a pattern's group finds in a text, and checks the arguments that parley gets.
+func wantPasted(t *testing.T, text, pattern string, want ...string) {
+	t.Helper()
+	found := regexp.MustCompile(pattern).FindStringSubmatch(text)
+	if found == nil {
+		t.Fatalf("found no %s in: %s", pattern, text)
+	}
+	out, err := exec.Command("sh", "-c", `parley() { printf '%s\n' "$@"; }; `+found[1]).Output()
+	if got := strings.Split(strings.TrimSpace(string(out)), "\n"); err != nil || !slices.Equal(got, want) {
+		t.Errorf("%s: got %q and the error %v, want %q", found[1], got, err, want)
+	}
+}
+
+func TestAdviceCanBePasted(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	const folder = `our "new" team's talks`
+	w := harness.NewWorkplace(t)
+	w.Up(folder, "ash", "birch", "cedar")
+	data := w.Path(folder)
+	for _, plan := range []string{"Plan B", "Ash's plan", `the "last" offer`, "a plan with a long name of many words"} {
+		harness.RunParley(t, 0, "propose", plan, "--set", "buffer=10km", "--as", "ash", "--data", data, "--wait", "5m")
+		out, _ := harness.RunParley(t, 0, "plan", plan, "--data", data, "--wait", "5m")
+		wantPasted(t, out, `"(parley call .*)"`, "call", plan)
+	}
+
+	sheet := w.Path(folder, "the terms.csv")
+	w.Check(os.WriteFile(sheet, []byte("party,term\nash,buffer\n"), 0o600))
+	_, refusal := harness.RunParley(t, 2, "run", sheet)
+	wantPasted(t, refusal, `(parley import .*)`, "import", sheet, "-o", "NAME.yaml")
+
+	w.Down(folder)
+	w.Delete(folder, "birch")
+	w.Delete(folder, "cedar")
+	_, refusal = w.At(folder).Try("say", "hello", "--as", "ash", "--wait", "1s")
+	wantPasted(t, refusal, `"(parley restore .*?cedar)"`, "restore", data, "--data", data, "--without", "birch,cedar")
 }
