@@ -18,7 +18,7 @@ func TestRemoveAndAddANode(t *testing.T) {
 		{`document.activeElement.textContent`, "Add"},
 		{`textOf(".box b")`, "−Kyiv"},
 		{counts, "counts all but Kyiv · needs 3|counts all · needs 3|"},
-		{`textOf(".node-role")`, "★ leader|follower|removed|follower|follower"},
+		{`textOf(".node-role")`, "★ leader|follower|being removed|follower|follower"},
 		{`textOf(".stage-meaning")`, "without joint consensus"},
 		{`button("Add").then(() => textOf(".stage-hints"))`, "must first commit"},
 		{`(wire("London's node"), textOf(".stage-progress [scope=col]"))`, "Paris|Moscow|Washington"},
@@ -59,6 +59,16 @@ func TestChangedMembersFit(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestChangesAreReadableWithAnOpenCard(t *testing.T) {
+	const cutOff = `visit(() => location.hash = "stage=free.0.o04n10o03").then(() => {
+		parley.stage.go(parley.stage.frames.length - 1);
+		parley.stage.openCard("node");
+		const changes = [...document.querySelectorAll(".stage .box b")].filter((el) => el.textContent[0] === "−");
+		return changes.map((el) => el.textContent + (el.scrollWidth > el.clientWidth ? "…" : "")).join("|");
+	})`
+	mustGive(t, openStage(t, 1024, 768), []trial{{cutOff, "−Washington|−Moscow|"}})
 }
 
 func TestOnlyPuzzlesAboutMembersOfferRemove(t *testing.T) {

@@ -186,13 +186,14 @@ const runAtSpeed = `(async (address, speed) => {
 		paint();
 		await stage.turns;
 	}
-	return {shortest: Math.min(...Object.values(shown).slice(1)), says: textOf(".stage-says"),
+	return {shortest: Math.min(...Object.values(shown).slice(1)), shown, says: textOf(".stage-says"),
 		states: location.hash + JSON.stringify(stage.frames)};
 })(%q, %q)`
 
 func TestEachSpeedStopsAtTheSameElection(t *testing.T) {
 	type run struct {
-		Shortest     int // ms for which a sentence was shown
+		Shortest     int   // ms for which a sentence was shown
+		Shown        []int // the same, by step
 		Says, States string
 	}
 	p := openStage(t, 1024, 768)
@@ -206,11 +207,31 @@ func TestEachSpeedStopsAtTheSameElection(t *testing.T) {
 		if got.States != fast.States {
 			t.Errorf("the %s run has other states than the fast one, and ends at %q", speed, got.Says)
 		}
-		if got.Shortest < least {
-			t.Errorf("the %s run shows a sentence for %d ms, want at least %d", speed, got.Shortest, least)
+		if last := got.Shown[len(got.Shown)-1]; last < least {
+			t.Errorf("the %s run shows the first vote's arrival for %d ms, want at least %d", speed, last, least)
 		}
 	}
 	mustGive(t, p, []trial{{`button("Run").then(() => textOf(".stage-keys"))`, "Pause"}})
+}
+
+func TestRunWaitsOnlyForNewSentences(t *testing.T) {
+	got := browser.Eval[struct {
+		Shown []int
+		Says  string
+	}](openStage(t, 1024, 768), fmt.Sprintf(runAtSpeed, "timeouts.0", "medium"))
+	total := 0
+	for _, ms := range got.Shown {
+		total += ms
+	}
+	if !strings.Contains(got.Says, "Two terms have had no leader") || total > 60_000 {
+		t.Fatalf("the run ends at %q after %d ms, want its remark within a minute", got.Says, total)
+	}
+	t.Logf("the remark comes after %d ms", total)
+	for what, step := range map[string]int{"crash": 3, "timeout": 4, "loss": 8, "refusal": 9, "count": 24, "split": 35} {
+		if got.Shown[step] < 1200 {
+			t.Errorf("the first %s is shown for only %d ms", what, got.Shown[step])
+		}
+	}
 }
 
 func TestClientsAmongSevenNodes(t *testing.T) {

@@ -4,7 +4,7 @@ import { and, h } from "../../../internal/web/dom.js";
 
 /** @typedef {import("./stage.js").Frame} Frame */
 /** @typedef {{counts: number[], majority: number, change?: string, why?: string}} Membership */
-/** @typedef {{leader: number, changed?: boolean, nodes: Membership[]}} Members */
+/** @typedef {{leader: number, changed?: boolean, leaving?: number[], nodes: Membership[]}} Members */
 
 export const ABOUT_MEMBERS = "hashicorp/raft changes one member at a time, without joint consensus. " +
   "Here, a removed follower is never told. Only Raft's members change: the plan still needs every capital's consent.";
@@ -29,15 +29,31 @@ export function followersOf(frame, leader) {
 }
 
 /**
- * removedAt returns the nodes that the leader does not count at a step. Without a leader, the last one decides.
+ * removedAt labels the nodes that the leader does not count at a step. Without a leader, the last one decides.
  * @param {Frame[]} frames
  * @param {number} at
+ * @returns {Map<number, string>}
  */
 export function removedAt(frames, at) {
   const led = frames.findLast(({ members }, i) => i <= at && members?.leader >= 0);
-  if (!led) return [];
+  if (!led) return new Map();
   const { counts } = membershipOf(led, led.members.leader);
-  return [...led.nodes.keys()].filter((c) => !counts.includes(c));
+  const uncounted = [...led.nodes.keys()].filter((c) => !counts.includes(c));
+  return new Map(uncounted.map((c) => [c, led.members.leaving?.includes(c) ? "being removed" : "removed"]));
+}
+
+/**
+ * fittedColumns shares the width of the logs by the length of their labels, so that "−Washington" fits on one line.
+ * @param {Frame} frame
+ * @param {number} columns
+ */
+export function fittedColumns({ nodes }, columns) {
+  const shortest = 5;
+  const widthOf = (label = "") => label.length + (/^[−+]/.test(label) ? 1.5 : 0); // signs and capitals are wide
+  return Array.from({ length: columns }, (_, i) => {
+    const longest = Math.max(shortest, ...nodes.map((node) => widthOf(node.entries[i]?.what)));
+    return `minmax(0, ${longest + 3}fr)`; // the term and the border take about three letters
+  }).join(" ");
 }
 
 /**
