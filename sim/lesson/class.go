@@ -59,10 +59,6 @@ func Class(all []Summary) []chart.Section {
 		return cmp.Or(exercises[a].Lesson-exercises[b].Lesson, strings.Compare(a, b))
 	})
 	points.Blocks = pointTables(best, numbers)
-	advice := "put each student's work in a directory named after them"
-	if !slices.ContainsFunc(all, func(g Summary) bool { return g.isLevelGiven }) {
-		advice += ", and give its level with --students-at"
-	}
 	for _, student := range slices.Sorted(maps.Keys(files)) {
 		if n := len(files[student]); n > 1 {
 			of := map[bool]string{true: "both", false: "all"}[n == 2]
@@ -70,11 +66,12 @@ func Class(all []Summary) []chart.Section {
 				"If these are different students, change the name in one file.", student, n, of)
 			if paths := slices.Sorted(maps.Keys(files[student])); slices.ContainsFunc(paths, func(path string) bool { return filepath.Ext(path) != ".json" }) {
 				note = fmt.Sprintf("%s: found multiple submissions (%s) and used the highest score. "+
-					"If these are different students, %s.", student, text.Join(paths, "and"), advice)
+					"If these are different students, %s.", student, text.Join(paths, "and"), howToSeparate(student, all))
 			}
 			points.Blocks = append(points.Blocks, chart.Para{Text: note, Look: chart.Unsure})
 		}
 	}
+	points.Blocks = append(points.Blocks, skippedFiles(all)...)
 	sections := []chart.Section{points, remarks(best, numbers), failed}
 	var puzzles []*lessons.Lesson
 	for _, n := range numbers {
@@ -91,6 +88,35 @@ func Class(all []Summary) []chart.Section {
 	}
 	sections = append(sections, firstAnswers(puzzles, best))
 	return slices.DeleteFunc(append(sections, ownExercises(all)), func(s chart.Section) bool { return len(s.Blocks) == 0 })
+}
+
+// howToSeparate says what to do if a student's row has the work of several students.
+func howToSeparate(student string, all []Summary) string {
+	for _, g := range all {
+		if g.Student == student && g.classLevel > 0 {
+			return fmt.Sprintf("use --students-at %d", g.classLevel)
+		}
+	}
+	advice := "put each student's work in a directory named after them"
+	if !slices.ContainsFunc(all, func(g Summary) bool { return g.isLevelGiven }) {
+		advice += ", and give its level with --students-at"
+	}
+	return advice
+}
+
+// skippedFiles names the files that were taken for the teacher's, because one of them can be a student's.
+func skippedFiles(all []Summary) []chart.Block {
+	paths := map[string]bool{}
+	for _, g := range all {
+		for _, path := range g.skipped {
+			paths[path] = true
+		}
+	}
+	if len(paths) == 0 {
+		return nil
+	}
+	list := text.OneLine(text.Join(slices.Sorted(maps.Keys(paths)), "and"))
+	return []chart.Block{chart.Para{Text: "Skipped as your own files: " + list, Look: chart.Faint}}
 }
 
 // ownExercises says by which version the work in a teacher's own exercises was graded, where it matters.

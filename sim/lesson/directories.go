@@ -51,7 +51,11 @@ func (k *marker) gradeDir(top string) {
 			k.addFromDisk(file)
 			hasDownload = true
 		}
-		return isSent || level <= 1 && isOnlySource(file)
+		isTeachers := !isSent && level <= 1 && isOnlySource(file)
+		if isTeachers && level > 0 {
+			k.skipped = append(k.skipped, file)
+		}
+		return isSent || isTeachers
 	}
 	var files, zips []entry
 	for _, e := range (walk{followsLinks: true, divert: divert}).list(filepath.Clean(top), 0, false) {

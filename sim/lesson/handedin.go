@@ -302,15 +302,21 @@ func (b *budget) readFiles(p *piece, l *lessons.Lesson) (map[string][]byte, erro
 }
 
 // noWorkIn returns the reason why some files cannot be graded.
-func noWorkIn(files []entry) error { return noExerciseIn(namesOf(files)) }
+func noWorkIn(files []entry) error {
+	return noExerciseIn(namesOf(files), slices.ContainsFunc(files, isMisnamedZip))
+}
 
-func noExerciseIn(names string) error {
+func noExerciseIn(names string, hasMisnamedZip bool) error {
 	if names == "" {
 		return errors.New("no file was handed in")
 	}
-	return fmt.Errorf("no exercise found in %s. A zip file is opened only if its name ends in .zip. "+
+	hint := ""
+	if hasMisnamedZip {
+		hint = " A zip file is opened only if its name ends in .zip."
+	}
+	return fmt.Errorf("no exercise found in %s.%s "+
 		"Ask the student for the whole directory, including %s, or for the file from “Save for your teacher”",
-		names, StateFile)
+		names, hint, StateFile)
 }
 
 // namesOf lists the names of some files, or the first of them.

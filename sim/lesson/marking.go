@@ -47,6 +47,7 @@ type marker struct {
 	where   map[sender]string  // the folder or first file of each
 	zips    []*os.File         // open until all is graded
 	strays  []stray
+	skipped []string // the paths that were taken for the teacher's own
 }
 
 // GradeAll grades all that a class has handed in below some paths: directories of exercises, saved files, the same
@@ -68,6 +69,9 @@ func (m Marking) GradeAll(ctx context.Context, paths []string) ([]Summary, error
 	}
 	k.nameOwners(paths)
 	k.gradeSenders()
+	for i := range k.all {
+		k.all[i].skipped = k.skipped
+	}
 	return k.all, ctx.Err()
 }
 

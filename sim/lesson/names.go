@@ -26,6 +26,9 @@ var (
 	// likelyLogin matches those whose number is high for a homework.
 	likelyLogin = regexp.MustCompile(`(?i)^hw[1-9]\d$`)
 
+	// numberedWork matches a name such as ex3, which can also be a login. The group is its number.
+	numberedWork = regexp.MustCompile(`(?i)^(?:ex|lab|task|problem)[ ._-]?0*(\d+)$`)
+
 	// shortNumber matches a name such as 07. It is an exercise's number, unless the exercise is further down.
 	shortNumber = regexp.MustCompile(`^\d\d?$`)
 )
@@ -34,6 +37,12 @@ var (
 func canNameStudent(dir, exercise string) bool {
 	name := filepath.Base(dir)
 	return name != exercise && !namedForWork.MatchString(name) && !shortNumber.MatchString(name)
+}
+
+// hasNumberOf reports whether a folder is named after the number of the exercise in it, as ex3 is for exercise 3.
+func hasNumberOf(dir string, exercise int) bool {
+	m := numberedWork.FindStringSubmatch(filepath.Base(dir))
+	return m != nil && m[1] == strconv.Itoa(exercise)
 }
 
 // DirFor returns where the student should start another exercise, so that a report finds it under her name:

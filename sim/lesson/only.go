@@ -96,7 +96,7 @@ func OnlyExercises(all []Summary, set []*lessons.Lesson) []Summary {
 // withoutWorkIn returns the summary of a student who has handed in this work, and none in the exercise l.
 func (g *Summary) withoutWorkIn(l *lessons.Lesson) Summary {
 	return Summary{Folder: g.Folder, Student: g.Student, StudentID: g.StudentID, inDownload: g.inDownload,
-		Lesson: l.Number, ID: l.ID, Title: l.Title, Of: l.Points(), exercise: l,
+		Lesson: l.Number, ID: l.ID, Title: l.Title, Of: l.Points(), exercise: l, skipped: g.skipped,
 		Unanswered: []string{}, Results: []Result{}, absent: true, unread: g.unread, unreadable: g.unreadable}
 }
 

@@ -84,6 +84,10 @@ func (k *marker) nameOwners(paths []string) {
 	k.noteMerges()
 	if k.StudentsAt == 0 {
 		k.notePossibleSections(r)
+	} else {
+		for _, top := range paths {
+			k.noteZippedClass(top)
+		}
 	}
 	noteCopies(k.all)
 	if k.StudentsAt > 0 { // otherwise a student's own copy could be taken for a classmate's
@@ -241,11 +245,64 @@ func (k *marker) possibleStudents(rows []*Summary, isExercise map[string]bool) [
 func (g *Summary) innermostName(isExercise map[string]bool) string {
 	dir := unpacked(g.Folder)
 	for ; childTowards(g.owner, dir) != ""; dir = filepath.Dir(dir) {
-		name := filepath.Base(dir)
-		canBeID := !isExercise[dir] && shortNumber.MatchString(name) || likelyLogin.MatchString(name)
-		if original := beforeRenaming(dir, isExercise); canBeID || canNameStudent(original, g.ID) {
-			return original
+		if g.canBeStudentsDir(dir, isExercise) {
+			return beforeRenaming(dir, isExercise)
 		}
 	}
 	return dir
+}
+
+// canBeStudentsDir reports whether a directory around the work could be named after a student.
+func (g *Summary) canBeStudentsDir(dir string, isExercise map[string]bool) bool {
+	name, original := filepath.Base(dir), beforeRenaming(dir, isExercise)
+	canBeID := !isExercise[dir] && shortNumber.MatchString(name) || likelyLogin.MatchString(name)
+	return canBeID || canNameStudent(original, g.ID) && !hasNumberOf(original, g.Lesson)
+}
+
+// noteZippedClass adds a remark if all work in a zip went to one student, and a deeper level has several.
+// That happens with a zip of the class's directory, which has one more level than the directory itself.
+func (k *marker) noteZippedClass(top string) {
+	var rows []*Summary
+	for i := range k.all {
+		if g := &k.all[i]; g.top == top && g.ID != "" {
+			rows = append(rows, g)
+		}
+	}
+	isElsewhere := func(g *Summary) bool {
+		return g.owner != rows[0].owner || !zipInPath.MatchString(filepath.ToSlash(g.Folder))
+	}
+	if rows == nil || slices.ContainsFunc(rows, isElsewhere) {
+		return
+	}
+	level, names := k.deeperStudents(k.rowsOf(rows[0].owner))
+	if names == nil {
+		return
+	}
+	const remark = "this row combines %s. If these are different students, use --students-at %d"
+	for _, g := range rows {
+		g.classLevel = level
+		g.note(fmt.Sprintf(remark, shortList(names, 4), level))
+	}
+}
+
+// deeperStudents returns the first level below the given one at which several names could be students', if any.
+func (k *marker) deeperStudents(rows []*Summary) (level int, names []string) {
+	isExercise, namesAt := k.exercisePaths(), map[int][]string{}
+	for _, g := range rows {
+		dir := g.owner
+		for i, name := range levelsBelow(g.owner, g.Folder) {
+			dir = filepath.Join(dir, name)
+			if g.canBeStudentsDir(dir, isExercise) {
+				level := k.StudentsAt + 1 + i
+				namesAt[level] = append(namesAt[level], filepath.Base(beforeRenaming(dir, isExercise)))
+			}
+		}
+	}
+	for _, level := range slices.Sorted(maps.Keys(namesAt)) {
+		slices.Sort(namesAt[level])
+		if names := slices.Compact(namesAt[level]); len(names) > 1 {
+			return level, names
+		}
+	}
+	return 0, nil
 }

@@ -23,7 +23,11 @@ func (k *marker) addStrays(top string, rest []entry) (found bool) {
 	for _, e := range rest {
 		level := len(levelsBelow(top, e.path))
 		isTeachers := level <= max(1, k.StudentsAt) && e.isFile() && teachersFile.MatchString(path.Base(e.path))
-		if level == 0 || isTeachers || isInHiddenEntry(top, e.path) {
+		if level == 0 || isInHiddenEntry(top, e.path) {
+			continue
+		}
+		if isTeachers {
+			k.skipped = append(k.skipped, filepath.FromSlash(e.path))
 			continue
 		}
 		found = true
@@ -49,7 +53,7 @@ func (k *marker) reportStrays(r roster) {
 		strays, rows := byOwner[owner], k.rowsOf(owner)
 		names, emptyDirs := pathsBelow(owner, strays)
 		if rows == nil {
-			k.reportNoWork(owner, strays[0], names)
+			k.reportNoWork(owner, strays, names)
 		}
 		var remarks []string
 		if names != nil {
@@ -71,12 +75,15 @@ func otherFilesRemark(names []string) string {
 	return "other files were not graded: " + shortList(names, mostStraysNamed)
 }
 
-func (k *marker) reportNoWork(owner string, first stray, names []string) {
+func (k *marker) reportNoWork(owner string, strays []stray, names []string) {
+	first := strays[0]
 	where := first.path
 	for range levelsBelow(owner, first.path) {
 		where = path.Dir(where)
 	}
-	g := k.report(first.top, &piece{path: where, err: noExerciseIn(shortList(names, mostStraysNamed))}, nil)
+	hasMisnamedZip := slices.ContainsFunc(strays, func(s stray) bool { return isMisnamedZip(s.entry) })
+	err := noExerciseIn(shortList(names, mostStraysNamed), hasMisnamedZip)
+	g := k.report(first.top, &piece{path: where, err: err}, nil)
 	g.owner = owner
 	g.Student = k.nameOfUngraded(g, where == first.path && first.isFile())
 }

@@ -2,8 +2,10 @@ package lesson_test
 
 import (
 	"archive/zip"
+	"encoding/binary"
 	"encoding/json"
 	"fmt"
+	"hash/crc32"
 	"maps"
 	"math/rand/v2"
 	"os"
@@ -277,6 +279,116 @@ func TestBackslashesInZips(t *testing.T) {
 		all := markAt(t, files{"a.zip": content.String()}.write(t), 2, l)
 		if studentsOf(all) != c.want || lesson.Status(all) != 0 {
 			t.Errorf("%+v: got %s", c, printed(all))
+		}
+	}
+}
+
+func TestUnicodePathsInZips(t *testing.T) {
+	l, work, _ := quickExercise()
+	const version, checksum = 4, 5 // offsets in the field
+	for name, c := range map[string]struct {
+		change func(field []byte) []byte
+		want   string
+	}{
+		"valid":         {slices.Clone[[]byte], "Иван Олег"},
+		"second field":  {func(b []byte) []byte { return append([]byte{9, 9, 1, 0, 9}, b...) }, "Иван Олег"},
+		"outdated":      {func(b []byte) []byte { b[checksum]++; return b }, "____"},
+		"later version": {func(b []byte) []byte { b[version]++; return b }, "____"},
+		"not UTF-8":     {func(b []byte) []byte { b[len(b)-1] = 0xff; return b }, "____"},
+		"cut off":       {func(b []byte) []byte { return b[:len(b)-1] }, "____"},
+	} {
+		var content strings.Builder
+		w := zip.NewWriter(&content)
+		for _, student := range []string{"Иван", "Олег"} {
+			for file, text := range work.named("/lesson-1/") {
+				plain := "____" + file
+				field := []byte{0x75, 0x70, byte(5 + len(student+file)), 0, 1}
+				field = binary.LittleEndian.AppendUint32(field, crc32.ChecksumIEEE([]byte(plain)))
+				field = append(field, student+file...)
+				f := must(w.CreateHeader(&zip.FileHeader{Name: plain, Extra: c.change(field)}))
+				must(f.Write([]byte(text)))
+			}
+		}
+		must(0, w.Close())
+		if all := markAt(t, files{"a.zip": content.String()}.write(t), 2, l); studentsOf(all) != c.want {
+			t.Errorf("%s: got %q, want %q", name, studentsOf(all), c.want)
+		}
+	}
+}
+
+func TestZippedClassNamesTheLevelThatWorks(t *testing.T) {
+	l, passes, _ := quickExercise()
+	work := passes.and(files{"answers.yaml": "outcome:"})
+	other := solved(must(lesson.Find("1"))).and(files{"answers.yaml": "stored:\nconsents:\noutcome:"})
+	zipOf := func(class files) string { return filepath.Join(files{"all.zip": class.zipped()}.write(t), "all.zip") }
+	for _, seed := range depth.Seeds[uint64](20) {
+		random := rand.New(rand.NewPCG(seed, 2))
+		class, level := files{}, 2+random.IntN(3)
+		for _, student := range []string{"ana", "ben"} {
+			own := []files{work, other}[random.IntN(2)].named([]string{"", "hw1/", "mine/"}[random.IntN(3)])
+			class = class.and([]files{own.named(student + "/"), {student + ".zip": own.zipped()}}[random.IntN(2)])
+		}
+		top := zipOf(class.named(strings.Repeat("class/", level-1)))
+		report := fmt.Sprint(lesson.Class(markAt(t, top, 1+random.IntN(level-1), l)))
+		if !strings.Contains(report, fmt.Sprint("--students-at ", level)) || strings.Contains(report, "put each") {
+			t.Errorf("seed %d: want only the advice to use level %d in %s", seed, level, report)
+		}
+		if all := markAt(t, top, level, l); studentsOf(all) != "ana ben" || strings.Contains(printed(all), "combines") {
+			t.Errorf("seed %d: level %d gives %s", seed, level, printed(all))
+		}
+	}
+	alone := zipOf(work.named("ana/hw1/").and(other.named("ana/hw2/")))
+	if report := printed(markAt(t, alone, 1, l)); strings.Contains(report, "--students-at") {
+		t.Errorf("one student's exercises are taken for students:\n%s", report)
+	}
+}
+
+func TestOnlyAMisnamedZipIsToldAboutZips(t *testing.T) {
+	l, work, _ := quickExercise()
+	for _, c := range []struct {
+		sent files
+		want bool
+	}{
+		{files{"answers.yaml": "", "talks.yaml": "?"}, false},
+		{files{"Makefile": "all: run", "essay.docx": work.zipped()}, false},
+		{files{"essay.pdf": "?", "work.dat": work.zipped()}, true},
+	} {
+		for _, dir := range anasDirs {
+			got := mark(t, c.sent.named(dir).write(t), l)[0].Error
+			if !strings.Contains(got, lesson.StateFile) || strings.Contains(got, ".zip") != c.want {
+				t.Errorf("%s: got %q", dir, got)
+			}
+		}
+	}
+}
+
+func TestTheTeachersFilesAreNamedOnce(t *testing.T) {
+	l, work, _ := quickExercise()
+	for _, dir := range anasDirs {
+		class := work.named(dir).and(work.named("ben/")).and(files{"kim.xlsx": "?", "notes.txt": "?"})
+		for _, top := range []string{class.write(t), filepath.Join(files{"a.zip": class.zipped()}.write(t), "a.zip")} {
+			all := mark(t, top, l)
+			want := "your own files: " + filepath.Join(top, "kim.xlsx") + " and " + filepath.Join(top, "notes.txt")
+			for _, rows := range [][]lesson.Summary{all, lesson.OnlyExercise(all, must(lesson.Find("3")))} {
+				if report := fmt.Sprint(lesson.Class(rows)); strings.Count(report, want) != 1 {
+					t.Errorf("want %q once in %s", want, report)
+				}
+			}
+		}
+	}
+}
+
+func TestNumberedExercisesAreNotClassmates(t *testing.T) {
+	begun := func(number, dir string) files {
+		return solved(must(lesson.Find(number))).and(files{"answers.yaml": ""}).named("ana/" + dir + "/")
+	}
+	for dirs, want := range map[[2]string]bool{
+		{"ex1", "ex3"}: false, {"Ex-01", "lab 3"}: false, {"ex1/lesson-1", "ex3/lesson-3"}: false,
+		{"s1", "s3"}: true, {"ex12", "ex34"}: true,
+	} {
+		all := mark(t, begun("1", dirs[0]).and(begun("3", dirs[1])).write(t))
+		if studentsOf(all) != "ana" || strings.Contains(fmt.Sprint(all[0].Notes), "combines") != want {
+			t.Errorf("%v: got %s", dirs, printed(all))
 		}
 	}
 }

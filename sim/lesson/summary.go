@@ -60,6 +60,8 @@ type Summary struct {
 	owner      string   // outside of downloads: the student's directory, or the file if none is around it
 	isSaved    bool     // the work is in a file of the workbench
 	typedName  string   // the name in that file
+	skipped    []string // the paths that the whole report took for the teacher's own
+	classLevel int      // if the student could be a zipped class: the level of the students in it
 
 	isNameInDoubt  bool // a remark asks the teacher whose work it is
 	isLevelGiven   bool // the teacher has named the students' level

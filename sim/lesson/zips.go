@@ -4,12 +4,15 @@ import (
 	"archive/zip"
 	"bytes"
 	"cmp"
+	"encoding/binary"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"io"
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -183,7 +186,7 @@ func (b *budget) list(of entry, content io.ReaderAt, size int64) ([]entry, error
 // nameInZip returns a name as it was meant. Windows writes backslashes and the code page of DOS, and
 // macOS writes accents apart from their letters.
 func nameInZip(f *zip.File) string {
-	name := f.Name
+	name := cmp.Or(unicodePath(f), f.Name)
 	if !utf8.ValidString(name) {
 		name, _ = charmap.CodePage850.NewDecoder().String(name) // every byte has a letter
 	}
@@ -192,6 +195,45 @@ func nameInZip(f *zip.File) string {
 		name = strings.ReplaceAll(name, `\`, "/")
 	}
 	return norm.NFC.String(filepath.ToSlash(name))
+}
+
+// unicodePath returns the name in a file's Unicode Path extra field, or "" if it has no valid one.
+// The field has a checksum of the plain name, which no longer fits if a tool has changed only that name.
+func unicodePath(f *zip.File) string {
+	const fieldID, version, headerSize = 0x7075, 1, 4
+	order := binary.LittleEndian
+	prefix := order.AppendUint32([]byte{version}, crc32.ChecksumIEEE([]byte(f.Name)))
+	for extra := f.Extra; len(extra) >= headerSize; {
+		id, end := order.Uint16(extra), headerSize+int(order.Uint16(extra[2:]))
+		if end > len(extra) {
+			break
+		}
+		name, fits := bytes.CutPrefix(extra[headerSize:end], prefix)
+		if id == fieldID && fits && utf8.Valid(name) {
+			return string(name)
+		}
+		extra = extra[end:]
+	}
+	return ""
+}
+
+// zippedDocument matches the names of documents whose format is based on zip.
+var zippedDocument = regexp.MustCompile(`(?i)\.(docx|xlsx|pptx|od[tsp]|pages|numbers|key|epub)$`)
+
+// isMisnamedZip reports whether a file is a zip that was not opened because of its name.
+func isMisnamedZip(e entry) bool {
+	if e.open == nil || e.isZip() || e.isHidden || zippedDocument.MatchString(e.path) {
+		return false
+	}
+	f, err := e.open()
+	if err != nil {
+		return false
+	}
+	defer func() { _ = f.Close() }() // it was only read
+	const signature = "PK\x03\x04"
+	start := make([]byte, len(signature))
+	_, err = io.ReadFull(f, start)
+	return err == nil && string(start) == signature
 }
 
 // isLitter reports whether a file or folder is one that systems leave behind.
