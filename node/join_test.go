@@ -159,6 +159,87 @@ func TestCapitalWithOldDataDoesNotVote(t *testing.T) {
 	})
 }
 
+// afterMissedRemoval returns a cluster that kyiv leads. Moscow is down, and has missed the removal of paris.
+func afterMissedRemoval(t *testing.T) *cluster {
+	c := newCluster(t, "kyiv", "london", "moscow", "paris")
+	c.startWithFounders(c.ids...)
+	c.makeLeader("kyiv")
+	c.foundConference()
+	c.submit("moscow", terms.Move{Verb: terms.VerbExpel, Against: "paris"})
+	c.waitSynced()
+	c.crash("moscow")
+	for _, id := range []string{"kyiv", "london"} {
+		c.submit(id, terms.Move{Verb: terms.VerbExpel, Against: "paris"})
+	}
+	c.updateServers()
+	c.say("london", "before")
+	c.crash("paris")
+	return c
+}
+
+func TestMajorityElectsAfterAMissedRemoval(t *testing.T) {
+	for _, restarted := range [][]string{nil, {"london"}} {
+		synctest.Test(t, func(t *testing.T) {
+			c := afterMissedRemoval(t)
+			defer c.stop()
+			c.crash("kyiv")
+			for _, id := range restarted {
+				c.crash(id)
+			}
+			c.startWithFounders(append(restarted, "moscow")...)
+			c.await("london to lead", func() bool { return c.nodes["moscow"].Leader() == "london" })
+			c.say("moscow", "after")
+			c.checkStatements("before", "after")
+		})
+	}
+}
+
+func TestOldCopyFromBeforeARemovalDoesNotVote(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := afterMissedRemoval(t)
+		defer c.stop()
+		copied := copyStores(t, c.stores["moscow"])
+		c.startWithFounders("moscow")
+		c.waitSynced()
+		c.crash("london")
+		c.say("kyiv", "forgotten")
+		c.crash("moscow")
+		c.stores["moscow"] = copied
+		c.startWithFounders("moscow")
+		c.await("moscow to notice that its data is old", c.nodes["moscow"].joining.lost.Load)
+		c.startWithFounders("london")
+		c.await("moscow to vote again", func() bool { return c.nodes["moscow"].joining.currentRole() == roleFull })
+		c.checkStatements("before", "forgotten")
+	})
+}
+
+func TestWhichRemainingVotersConfirmADisk(t *testing.T) {
+	says := func(raftTerm, index uint64, voters string) reply {
+		view := voterView{raftTerm, index, strings.Split(voters, "")}
+		return reply{Hash: terms.Encode(view.fields)}
+	}
+	own := voterView{2, 5, strings.Split("abcdef", "")}
+	for name, test := range map[string]struct {
+		replies map[string]reply
+		want    bool
+	}{
+		"later index":          {map[string]reply{"b": says(2, 9, "abc")}, true},
+		"later Raft term":      {map[string]reply{"b": says(3, 4, "abc")}, true},
+		"earlier log":          {map[string]reply{"b": says(1, 9, "abc")}, false},
+		"earlier release":      {map[string]reply{"b": {}}, false},
+		"half":                 {map[string]reply{"b": says(2, 9, "abcd")}, false},
+		"removed node replies": {map[string]reply{"b": says(2, 9, "abcd"), "e": {}}, false},
+		"new voter":            {map[string]reply{"b": says(2, 9, "abg")}, false},
+		"source removed":       {map[string]reply{"b": says(2, 9, "a")}, false},
+		"self removed":         {map[string]reply{"b": says(2, 9, "b")}, false},
+		"superseded":           {map[string]reply{"b": says(2, 9, "abc"), "c": says(3, 9, "abcdef")}, false},
+	} {
+		if got := own.isConfirmedByRemaining("a", test.replies); got != test.want {
+			t.Errorf("%s: got %t, want %t", name, got, test.want)
+		}
+	}
+}
+
 // TestRestoredCapitalAsksUntilItHasAnswers checks that a restored capital asks the others again if
 // they did not answer. Otherwise, it would not notice that they have another record.
 func TestRestoredCapitalAsksUntilItHasAnswers(t *testing.T) {

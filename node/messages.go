@@ -100,6 +100,7 @@ type reply struct {
 	Restored   string   // recall: hash of the state that was restored from a backup; "" if there was no restore
 
 	// compare: the hash of the first entries of the record. The field Number says how many entries.
+	// recall: an encoded voterView, if this capital takes part in elections. Releases up to 0.16.0 send none, and ignore it.
 	Hash []byte
 	// In nanoseconds since 1970; 0 if the capital does not know it.
 	// compare: the time of day.

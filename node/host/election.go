@@ -100,7 +100,7 @@ func (n *Network) votesFor(id string, m *members) (granted int, stale []string) 
 	for _, voter := range n.votersKnownTo(id) {
 		switch {
 		case !n.connected(id, voter), n.lacksRecord(voter), n.hasLaterLog(voter, id):
-		case !slices.Contains(n.votersKnownTo(voter), id), n.waitsForOldQuorum(voter, m):
+		case !slices.Contains(n.votersKnownTo(voter), id), n.waitsForOldQuorum(voter, m) && !n.missedOnlyRemovals(voter, id):
 			stale = append(stale, voter)
 		default:
 			granted++
@@ -126,6 +126,14 @@ func (n *Network) waitsForOldQuorum(id string, m *members) bool {
 		}
 	}
 	return n.machines[id].State == Waiting && 2*running <= len(voters)
+}
+
+// missedOnlyRemovals reports whether a node knows all voters of a candidate, and more.
+// A majority of the candidate's voters is then enough to confirm its record.
+func (n *Network) missedOnlyRemovals(id, candidate string) bool {
+	old, remaining := n.votersKnownTo(id), n.votersKnownTo(candidate)
+	isNew := func(voter string) bool { return !slices.Contains(old, voter) }
+	return len(remaining) < len(old) && !slices.ContainsFunc(remaining, isNew)
 }
 
 // votersKnownTo returns the voters in a running node's own configuration, or n.Voters if it names none.

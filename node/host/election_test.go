@@ -26,7 +26,7 @@ func electionAmong(machines []Machine, cuts ...[2]string) *Network {
 func TestBlockedElectionNamesTheNodes(t *testing.T) {
 	a, c, d := []string{"a"}, []string{"c"}, []string{"d"}
 	newcomer, stale := nodeAt("d", candidate, 9, "acd"), nodeAt("c", candidate, 5, "abc")
-	founder, starting := nodeAt("a", follower, 9, "acd"), nodeAt("c", Waiting, 7, "abcd")
+	founder, starting := nodeAt("a", follower, 9, "acd"), nodeAt("c", Waiting, 7, "bcde")
 	for name, test := range map[string]struct {
 		others []Machine
 		cuts   [][2]string
@@ -38,6 +38,7 @@ func TestBlockedElectionNamesTheNodes(t *testing.T) {
 			&BlockedElection{Candidates: d, Stale: c, BrokenLinks: true}},
 		"old quorum is down": {[]Machine{starting}, nil, &BlockedElection{Candidates: d, Stale: c, Down: a}},
 		"old quorum runs":    {others: []Machine{starting, nodeAt("b", Expelled, 8, "abcd")}},
+		"missed a removal":   {others: []Machine{nodeAt("c", Waiting, 7, "abcd")}},
 		"all run":            {others: []Machine{stale, founder}},
 		"no quorum":          {},
 	} {

@@ -175,6 +175,22 @@ func blockElection(t *testing.T) harness.LocalCluster {
 	return m
 }
 
+func TestAMissedExpulsionBlocksNoElection(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m := harness.UpDetached(t, "ash", "birch", "cedar", "dale")
+	m.Want(0, "chair ash")
+	m.Want(0, "expel dale --as cedar")
+	m.Want(0, "crash cedar")
+	m.Want(0, "expel dale --as ash,birch")
+	m.Eventually(0, "status", "2 of 3 voting nodes")
+	m.Want(0, "say before --as birch")
+	m.Want(0, "crash dale ash")
+	m.Want(0, "restart cedar")
+	m.Want(0, "say after --as birch")
+	m.Want(0, "record", "“before”", "“after”")
+}
+
 const blockedCause = "leader can be elected: cora missed a change of members, and cannot vote for dunmore"
 
 func TestABlockedElectionNamesTheNodeToStart(t *testing.T) {
