@@ -35,6 +35,8 @@ func TestAStateKeepsTheLogOfItsMoment(t *testing.T) {
 				n.Advance(raftTerm, index)
 			case 4:
 				store(index)
+			case 5:
+				m.Wipe(n)
 			default:
 				store(next)
 			}

@@ -54,6 +54,7 @@ func (m *Moment) Commit(n *Node, index uint64) {
 // Wipe notes that a node has lost its disk, which does not count as overwriting its entries.
 func (m *Moment) Wipe(n *Node) {
 	clear(n.log)
+	n.lastRead = nil
 	for _, u := range m.uncommitted {
 		delete(u.holders, n)
 	}
