@@ -59,6 +59,13 @@ var teaching = map[string]struct {
 		"Remove Washington, and deliver that entry only to Paris. Cut London and Paris off, and elect Kyiv. " +
 			"Reconnect both, and keep going.",
 		"Students let London put the removal into three logs. That is a majority of the four members, so no later leader lacks it."},
+	"p-unseen": {10,
+		"Cut Kyiv off, veto at London, and let the veto commit. Take a snapshot at London, reconnect Kyiv, and keep going.",
+		"Students take the snapshot before London has applied the veto. The veto then stays in the log, and is sent as an entry."},
+	"p-empty": {15,
+		"Cut Kyiv off, veto at London, and keep going until Paris has applied the veto. Take a snapshot at Paris. " +
+			"Cut London off, heal the link between Paris and Kyiv, and elect Paris.",
+		"Students take the snapshot before Paris knows that the veto is committed, so that entry stays in its log."},
 }
 
 // PuzzleNotes returns the teacher's notes on the puzzle that [FindPuzzle] finds for a word, or "".

@@ -236,6 +236,7 @@ func withoutMessages(frames []Frame) []Frame {
 	for i := range frames {
 		f := &frames[i]
 		f.Ended, f.Messages, f.Aside, f.Members = nil, nil, "", nil
+		f.Snapshots = nil
 		for j := range f.Flying {
 			f.Flying[j].ID = 0
 		}

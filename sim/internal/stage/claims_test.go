@@ -38,7 +38,7 @@ type claim struct {
 }
 
 // claims has each sentence that the stage can say.
-var claims = slices.Concat(memberClaims, basicClaims)
+var claims = slices.Concat(snapshotClaims, rareSnapshotClaims, memberClaims, basicClaims)
 
 var basicClaims = []claim{
 	{`@ starts term # as a candidate and votes for itself: its election timer has run out.`, func(m *moment) bool {
@@ -57,6 +57,9 @@ var basicClaims = []claim{
 		return m.is().termAt(len(m.is().log)) == m.n[1] && m.has("newer") == (m.n[0] > m.n[1]) && m.has("newer") == m.grants()
 	}},
 	{`both logs end in term #, and @'s \(up to index #\) is (longer|shorter) than its own \(up to index #\).`, func(m *moment) bool {
+		if m.is().snapshot > 0 || m.now[m.who[0]].snapshot > 0 {
+			return false
+		}
 		return len(m.is().log) == m.n[2] && m.is().termAt(m.n[2]) == m.n[0] && m.has("longer") == (m.n[1] > m.n[2]) && m.has("longer") == m.grants()
 	}},
 	{`it has already voted for (itself|@) in term #.`, func(m *moment) bool {
@@ -185,7 +188,8 @@ var basicClaims = []claim{
 		return reflect.DeepEqual(m.before, m.now)
 	}},
 	{`Its matchIndex for @ stays #. In the Raft paper, the leader would raise it to #.`, func(m *moment) bool {
-		return int(m.is().match[m.who[0]]) == m.n[0] && m.n[0] < m.n[1] && m.is().termAt(m.n[1]) == m.is().term
+		wasSent := m.is().termAt(m.n[1]) == m.is().term || m.n[1] <= m.is().snapshot
+		return int(m.is().match[m.who[0]]) == m.n[0] && m.n[0] < m.n[1] && wasSent
 	}},
 	{`Its matchIndex for @ stays #. A response never counts twice, because the leader keeps one matchIndex per follower.`, func(m *moment) bool {
 		return int(m.is().match[m.who[0]]) == m.n[0]
@@ -204,7 +208,11 @@ var basicClaims = []claim{
 	{`@ crashes. Its log, term and vote are saved on disk. Its role and commit index are lost.`, func(m *moment) bool {
 		return m.is().role == "down" && m.noLogChanges() && m.is().term == m.was().term && m.is().votedFor == m.was().votedFor
 	}},
-	{`@ restarts as a follower in term #. The node still has its log, but does not know which entries are committed.`, func(m *moment) bool {
+	{`@ restarts as a follower in term #. The node still has its log, but does not know which entries are committed. ` +
+		`Once it does, it replays them from entry 1.`, func(m *moment) bool {
+		if m.is().snapshot > 0 || m.is().applied > 0 {
+			return false
+		}
 		return m.is().role == "follower" && m.is().term == m.n[0] && m.is().commit == 0 && m.noLogChanges()
 	}},
 	{`@ (is isolated from all other nodes|are cut off from the others). The nodes are not notified.`, func(m *moment) bool { return m.each(others(m.who...), m.isCutFrom) }},
@@ -308,7 +316,7 @@ func (m *moment) holds(from, to int) bool {
 
 func (m *moment) hasJustSentTo(c int) bool {
 	return slices.ContainsFunc(m.frame.Flying, func(f Flight) bool {
-		return f.From == m.subject && f.To == c && f.Due == m.frame.Clock.Now+travelTime
+		return f.Label != "snapshot" && f.From == m.subject && f.To == c && f.Due == m.frame.Clock.Now+travelTime
 	})
 }
 

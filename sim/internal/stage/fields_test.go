@@ -15,6 +15,7 @@ import (
 var inLibrary = map[string]string{"term": "Term", "leaderId": "ID", "prevLogIndex": "PrevLogEntry", "prevLogTerm": "PrevLogTerm",
 	"entries": "Entries", "leaderCommit": "LeaderCommitIndex", "success": "Success", "candidateId": "ID", "lastLogIndex": "LastLogIndex",
 	"lastLogTerm": "LastLogTerm", "voteGranted": "Granted",
+	"lastIncludedIndex": "LastLogIndex", "lastIncludedTerm": "LastLogTerm", "Success": "Success",
 	"LastLog": "LastLog", "NoRetryBackoff": "NoRetryBackoff", "LeadershipTransfer": "LeadershipTransfer"}
 
 // wiretap compares what a page would show of each message with what the transport carries.
@@ -69,6 +70,10 @@ func (w *wiretap) carries(m *message, shown Message) bool {
 		if data, _ := json.Marshal(part); part != nil {
 			must(json.Unmarshal(data, &fields))
 		}
+	}
+	if r, isSnapshot := m.body.(*snapshotRequest); isSnapshot {
+		body = reflect.ValueOf(r.InstallSnapshotRequest)
+		delete(fields, "data") // see history.wrongState
 	}
 	for name, value := range fields {
 		if !isShownAs(body.FieldByName(inLibrary[name]).Interface(), value) {

@@ -241,3 +241,41 @@ func removalIsCommitted(s *Stage) string {
 	}
 	return "Washington's removal is committed, so every later leader has it."
 }
+
+func vetoNeverStored(s *Stage) []Tick {
+	n := s.shown[kyiv]
+	stores := slices.ContainsFunc(n.kept(), func(e entry) bool { return e.move.Verb == terms.VerbVeto })
+	hasStored := s.verdict != nil && !s.verdict.Ticks[1].Held
+	return []Tick{
+		{Text: "A veto has stopped the plan in Kyiv's state", Held: n.Holds != nil && n.Holds.Standing == stopped},
+		{Text: "No veto has ever been in Kyiv's log", Held: !stores && !hasStored},
+	}
+}
+
+func vetoWasStored(s *Stage) string {
+	if s.verdict.Ticks[1].Held {
+		return ""
+	}
+	return "Kyiv has stored a veto as an entry of its log."
+}
+
+func emptyLogWins(s *Stage) []Tick {
+	wins := Tick{Text: "A node wins with an empty log"}
+	voted := Tick{Text: "A voter for it has three or more entries"}
+	behind := Tick{Text: "That voter lacks an entry of the snapshot"}
+	for _, c := range s.leaders() {
+		if !s.nodes[c].wonEmpty {
+			continue
+		}
+		wins.Held, wins.Now = true, s.names[c]
+		winner := s.shown[c]
+		for _, other := range s.others(c) {
+			n := s.shown[other]
+			if isVoter := n.term == winner.term && n.vote == c; isVoter && len(n.kept()) >= 3 {
+				voted.Held = true
+				behind.Held = behind.Held || n.last() < winner.snapshot.Index
+			}
+		}
+	}
+	return []Tick{wins, voted, behind}
+}

@@ -65,6 +65,12 @@ func TestNearMisses(t *testing.T) {
 		{"p-shrink", "o04n7o03n5c2v0n9", "-x", "the removed nodes still run"},
 		{"p-undo", "i0o04t2n20r0n20", "--", "only London had the removal"},
 		{"p-undo", "o04d1i0i1t2n20h12n20", "x-", "London still has the removal"},
+		{"p-unseen", "i2v0n4z0", "-x", "Kyiv is still isolated"},
+		{"p-unseen", "v0n9z2", "x-", "Kyiv compacts the veto itself"},
+		{"p-unseen", "i2v0z0n4r2n9", "x-", "the snapshot comes too early"},
+		{"p-empty", "i2v0n4i0h12t1n3z1", "---", "the snapshot follows the election"},
+		{"p-empty", "i2v0n4z1z2i0h12t1n3", "x--", "the voter has no entries"},
+		{"p-empty", "z1t1n3", "xx-", "the voter is not behind"},
 	} {
 		t.Run(c.id+" "+c.why, func(t *testing.T) {
 			v, got := verdictOn(t, c.id, c.clicks), ""
@@ -91,6 +97,7 @@ func TestDeadEndsComeAtOnce(t *testing.T) {
 		{"p-erase", "n", "n", "A majority has stored the veto entry"},
 		{"p-erase", "t4d1", "d2", "A majority has stored the veto entry"},
 		{"p-erase", "d1i0t4d8d9d7d10d11i4t1n10x13d24d27d28r0", "d23", "A majority has stored the veto entry"},
+		{"p-unseen", "v0d1", "d2", "Kyiv has stored a veto"},
 		{"p-undo", "o04n4", "n", "removal is committed"},
 		{"p-stale", "e0n2t1", "d5", "stopped waiting"},
 		{"p-stale", "t1", "e1", "stopped waiting"},

@@ -124,6 +124,25 @@ func TestClicksOnTheStage(t *testing.T) {
 	})
 }
 
+func TestSnapshotsOnTheStage(t *testing.T) {
+	p := openStage(t, 1024, 768)
+	for _, step := range []trial{
+		{`visit(() => location.hash = "stage=free3.6.i2v0n4").then(() => button("Snapshot"))`, "replaces entries 1 to 4"},
+		{`textOf("li:first-child .box").replaceAll("\n", " ") + "."`, "2 snapshot of 1–4 20 km · stopped."},
+		{`button("Snapshot").then(() => textOf(".urgent"))`, "London has applied nothing since its last snapshot."},
+		{`button("State").then(() => textOf("[data-key=log]"))`, "empty"},
+		{`(wire("between London and Kyiv"), button("Next"))`, "London sends Kyiv its snapshot"},
+		{`(document.querySelector(".stage .message").dispatchEvent(new MouseEvent("click", {bubbles: true})),
+			textOf(".stage-card"))`, "As in figure 13"},
+		{`textOf("[data-key=data]")`, "20 km · stopped"},
+		{`button("Hold it back")`, "London's snapshot is held back"},
+		{`button("Deliver it now")`, "Kyiv installs London's snapshot"},
+		{`visit(() => location.hash = "stage=free.16.z1e0n9z0e0e0e0e0").then(() => textOf(".earlier"))`, "≤3"},
+	} {
+		mustGive(t, p, []trial{step, {misfits + ` || "all fits"`, "all fits"}})
+	}
+}
+
 // watchRun runs until the leader has crashed, and returns at how many places the first heartbeat was drawn.
 const watchRun = `(async () => {
 	await choose("Random timeouts");

@@ -10,8 +10,9 @@ import { button } from "../stage/parts.js";
  *   isAnswered: boolean, hint: number, onward: {words: string, href: string}}} View
  */
 
-const MOVES = { remove: "remove nodes", veto: "veto", amend: "amend once", retry: "retry", timeout: "time nodes out",
-  crash: "crash and restart nodes", cut: "cut and heal links", drop: "deliver and drop messages" };
+const MOVES = { remove: "remove nodes", veto: "veto", amend: "amend once", retry: "retry", snapshot: "take snapshots",
+  timeout: "time nodes out", crash: "crash and restart nodes", cut: "cut and heal links",
+  drop: "deliver and drop messages" };
 
 export class Goal {
   /** @param {{hint: (n: number) => void, ask: (is: boolean) => void, leaveDeadEnd: () => void}} hooks */

@@ -5,7 +5,8 @@ import { requestsOf } from "../stage/client.js";
 import { logsOf } from "../stage/logs.js";
 import { changeOf, removedAt } from "../stage/members.js";
 import { StageNetwork } from "../stage/network.js";
-import { button } from "../stage/parts.js";
+import { button, showOffer } from "../stage/parts.js";
+import { compactionOf } from "../stage/snapshots.js";
 
 /** @typedef {import("./game.js").Game} Game */
 
@@ -49,7 +50,9 @@ export class Nodes {
     this.el.classList.toggle("no-links", !game.allows("cut"));
     setText(this.owner, frame.nodes[chosen].name);
     setText(this.help, game.allows("cut") ? "Click a node or link." : "Click a node.");
-    put(this.buttons, this.pressesOn(game, chosen), frame.members && this.removal(game, chosen));
+    put(this.buttons, this.pressesOn(game, chosen),
+      frame.members && this.offer("Remove", changeOf(frame, chosen)),
+      frame.snapshots && this.offer("Snapshot", compactionOf(frame, chosen)));
     this.showLogs(game);
   }
 
@@ -71,14 +74,15 @@ export class Nodes {
   }
 
   /**
-   * removal returns the button that removes a node. If that is not possible, a click gives the reason.
-   * @param {Game} game
-   * @param {number} capital
+   * offer returns the button for a click. If that is not possible, the button gives the reason.
+   * @param {string} words
+   * @param {import("../stage/parts.js").Offer} offer
    */
-  removal({ frame }, capital) {
-    const { press, why } = changeOf(frame, capital);
-    const onclick = () => (press ? this.hooks.press(press) : this.hooks.refuse(why));
-    return button("", "Remove", onclick, { "data-key": "remove", "aria-disabled": String(!press), title: why });
+  offer(words, offer) {
+    const onclick = () => (offer.press ? this.hooks.press(offer.press) : this.hooks.refuse(offer.why));
+    const el = button("", words, onclick, { "data-key": words.toLowerCase() });
+    showOffer(el, offer);
+    return el;
   }
 
   /** @param {Game} game */

@@ -10,6 +10,11 @@ import { sign } from "../../../internal/web/outcome.js";
 /** @type {Record<string, string>} */
 const SIGNS = { open: "open", stopped: "no", adopted: "yes", consent: "yes", veto: "no" };
 
+/** @param {Truce} [truce] */
+export function wordsOfState(truce) {
+  return truce ? `${truce.buffer} · ${truce.standing}` : "nothing";
+}
+
 /**
  * heldBy returns the end of a node's row.
  * @param {Local} node
@@ -52,6 +57,6 @@ function answerOf(name, answer) {
  * @param {Request} request
  */
 function lineOf(name, { serial, what, fate, why, value }) {
-  const told = value ? `${value.buffer} · ${value.standing}` : fate;
+  const told = value ? wordsOfState(value) : fate;
   return h("div", {}, `${name}'s request ${serial}, ${what}: `, h("b", {}, told), why && ` (${why})`);
 }

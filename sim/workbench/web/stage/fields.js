@@ -1,6 +1,7 @@
-// What each field of a message or a node means. The names are those of figure 2 of the Raft paper.
+// What each field of a message or a node means. The names are those of figures 2 and 13 of the Raft paper.
 
 import { and } from "../../../internal/web/dom.js";
+import { wordsOfState } from "./client.js";
 
 /** @typedef {import("./stage.js").Message} Message */
 /** @typedef {{first: number, last: number, term: number}} Stretch */
@@ -25,6 +26,9 @@ export function span(first, last) {
 export function meaningsOf({ kind, fields }, request, from, to) {
   if (kind === "AppendEntries") return request ? ofAppendAnswer(fields, request.fields, from, to) : ofAppend(fields, from, to);
   if (kind === "RequestVote") return request ? ofVoteAnswer(fields, from) : ofVote(fields, from, to);
+  if (kind === "InstallSnapshot") {
+    return request ? ofSnapshotAnswer(fields, request.fields, from) : ofSnapshot(fields, from, to);
+  }
   return { move: `This is not a Raft message. ${from} acts as a client and sends its request to the node that it believes is leader. ` +
     "In the paper, the leader responds once it has applied the entry. Here the sender's own node does." };
 }
@@ -46,9 +50,7 @@ function ofAppend({ prevLogIndex, prevLogTerm, entries }, from, to) {
     : { entries: heartbeat, prevLogTerm: check };
   return {
     ...telling,
-    term: `${from}'s currentTerm when it sent this. ${to} rejects the message if it is in a later term. ` +
-      `If it is in an earlier one, it adopts this term.`,
-    leaderId: `Tells ${to} who the leader is, and so where to send moves.`,
+    ...ofLeader(from, to),
     prevLogIndex: `The entry just before the new ones: ${from}'s nextIndex for ${to} when it sent this, minus 1. ` +
       `${to} rejects the message if its log has no entry ${prevLogIndex}.`,
     leaderCommit: `${from}'s commitIndex when it sent this. This is how a follower learns what is committed. ` +
@@ -56,6 +58,24 @@ function ofAppend({ prevLogIndex, prevLogTerm, entries }, from, to) {
       "but no further than the message's last entry, since later ones may differ from the leader's (in hashicorp/raft: " +
       "its log's last entry).",
   };
+}
+
+/**
+ * @param {string} from
+ * @param {string} to
+ */
+function ofLeader(from, to) {
+  return {
+    term: `${from}'s currentTerm when it sent this. ${to} rejects the message if it is in a later term. ` +
+      `If it is in an earlier one, it adopts this term.`,
+    leaderId: `Tells ${to} who the leader is, and so where to send moves.`,
+  };
+}
+
+/** @param {string} from */
+function followersTerm(from) {
+  return `${from}'s currentTerm when it responded. A leader that sees a later term than its own steps down. ` +
+    "In the paper it also adopts that term; in hashicorp/raft it keeps its own.";
 }
 
 /** @param {Stretch[]} entries */
@@ -82,8 +102,7 @@ function ofAppendAnswer({ term, success }, request, from, to) {
       `A leader that receives this lowers its nextIndex and retries.`;
   return {
     success: success ? yes : no,
-    term: `${from}'s currentTerm when it responded. A leader that sees a later term than its own steps down. ` +
-      "In the paper it also adopts that term; in hashicorp/raft it keeps its own.",
+    term: followersTerm(from),
     LastLog: `Where ${from}'s log ended before it handled the request. ` +
       `After a rejection, the paper's leader lowers nextIndex by 1, or by a term (§5.3). ` +
       "In hashicorp/raft, it jumps straight to LastLog + 1 if that is lower.",
@@ -124,6 +143,52 @@ function ofVoteAnswer({ voteGranted }, from) {
       : "A node refuses if it is in a later term, has voted for another node in this term, has a more up-to-date log, " +
         "or (in hashicorp/raft) does not count the candidate as a member. The response does not say which.",
     term: `${from}'s currentTerm when it responded. A candidate that sees a later term than its own adopts it and becomes a follower.`,
+  };
+}
+
+/**
+ * @param {Message["fields"]} fields
+ * @param {string} from
+ * @param {string} to
+ */
+function ofSnapshot({ lastIncludedIndex, lastIncludedTerm }, from, to) {
+  return {
+    lastIncludedIndex: `The snapshot replaces all entries up to and including ${lastIncludedIndex}. ` +
+      `${from} sends it because it has discarded the entry at its nextIndex for ${to}.`,
+    lastIncludedTerm: `If ${to}'s entry ${lastIncludedIndex} is from term ${lastIncludedTerm}, it keeps the entries after it. ` +
+      "Otherwise, installing the snapshot discards its whole log.",
+    data: `The state after entry ${lastIncludedIndex}, with the clients' serial numbers. The members are sent too. ` +
+      "hashicorp/raft sends no chunks, so it lacks the paper's fields offset and done.",
+    ...ofLeader(from, to),
+  };
+}
+
+/**
+ * @param {Message["fields"]} fields
+ * @param {Message["fields"]} request
+ * @param {string} from
+ */
+function ofSnapshotAnswer({ term }, request, from) {
+  return {
+    Success: term > request.term
+      ? `The request was from term ${request.term}, but ${from} was already in term ${term}, so it installed nothing.`
+      : `${from}'s state included entry ${request.lastIncludedIndex} when it responded. The paper's response has only the term.`,
+    term: followersTerm(from),
+  };
+}
+
+/**
+ * meaningsWith explains the fields of a node that a snapshot changes.
+ * @param {import("./snapshots.js").Snapshot} snapshot
+ */
+export function meaningsWith({ index, term, holds }) {
+  return {
+    log: `The entries after its snapshot, which is on disk too: lastIncludedIndex ${index}, lastIncludedTerm ${term}, ` +
+      `state ${wordsOfState(holds)}.`,
+    commitIndex: "The highest entry that this node has marked as committed. After a crash it is 0. " +
+      "In hashicorp/raft, loading a snapshot does not raise it, although a snapshot covers only committed entries.",
+    lastApplied: "The highest entry that its state includes. " +
+      `After a crash, the node loads its snapshot, and replays only the entries after ${index}.`,
   };
 }
 

@@ -47,11 +47,12 @@ export function removedAt(frames, at) {
  * @param {Frame} frame
  * @param {number} columns
  */
-export function fittedColumns({ nodes }, columns) {
+export function fittedColumns({ nodes, first, snapshots }, columns) {
   const shortest = 5;
   const widthOf = (label = "") => label.length + (/^[−+]/.test(label) ? 1.5 : 0); // signs and capitals are wide
   return Array.from({ length: columns }, (_, i) => {
-    const longest = Math.max(shortest, ...nodes.map((node) => widthOf(node.entries[i]?.what)));
+    const labels = nodes.map((node, c) => (first + i <= snapshots?.[c].index ? "snapshot" : node.entries[i]?.what));
+    const longest = Math.max(shortest, ...labels.map(widthOf));
     return `minmax(0, ${longest + 3}fr)`; // the term and the border take about three letters
   }).join(" ");
 }

@@ -20,6 +20,18 @@ export function button(classes, words, onclick, props) {
   return h(`button.btn${classes}`, { type: "button", onclick, ...props }, words);
 }
 
+/** @typedef {{press?: object | false, why: string}} Offer a click, or why it is not possible */
+
+/**
+ * showOffer greys a button without disabling it, so that it keeps the focus and a click can give the reason.
+ * @param {HTMLElement} el
+ * @param {Offer} offer
+ */
+export function showOffer(el, { press, why }) {
+  el.title = why;
+  el.setAttribute("aria-disabled", String(!press));
+}
+
 /**
  * fitSentence makes the letters of a long sentence smaller, so that nothing on the stage moves.
  * @param {HTMLElement} sentence
