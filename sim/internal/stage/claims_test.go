@@ -168,7 +168,7 @@ var basicClaims = []claim{
 		return m.each(m.who[:len(m.who)-1], func(c int) bool { return m.before[c].commit < m.n[0] && m.now[c].commit == m.n[0] })
 	}},
 	{`It learns that entry # is committed.`, func(m *moment) bool { return m.was().commit < m.n[0] && m.is().commit == m.n[0] }},
-	{`@'s heartbeat reaches @. A heartbeat carries no entries, and only signals that the leader is alive.`, func(m *moment) bool {
+	{`@'s heartbeat reaches @. A heartbeat is an AppendEntries with no entries.`, func(m *moment) bool {
 		return m.noLogChanges() && m.each(m.who[1:], func(c int) bool { return m.history.leaders[m.now[c].term] == m.subject })
 	}},
 
@@ -208,8 +208,7 @@ var basicClaims = []claim{
 	{`@ crashes. Its log, term and vote are saved on disk. Its role and commit index are lost.`, func(m *moment) bool {
 		return m.is().role == "down" && m.noLogChanges() && m.is().term == m.was().term && m.is().votedFor == m.was().votedFor
 	}},
-	{`@ restarts as a follower in term #. The node still has its log, but does not know which entries are committed. ` +
-		`Once it does, it replays them from entry 1.`, func(m *moment) bool {
+	{`@ restarts as a follower in term #. The node still has its log, but does not know which entries are committed.`, func(m *moment) bool {
 		if m.is().snapshot > 0 || m.is().applied > 0 {
 			return false
 		}

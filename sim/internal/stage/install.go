@@ -23,9 +23,9 @@ func (s *Stage) tellSnapshotSent(m *message) {
 	s.tell(step).show(s, s.shown[m.from].snapshot.Index)
 }
 
-// heartbeat returns a request that gives a node only the sender's term and name, and a commit index.
-func (r *snapshotRequest) heartbeat(commit uint64) *raft.AppendEntriesRequest {
-	return &raft.AppendEntriesRequest{RPCHeader: r.RPCHeader, Term: r.Term, LeaderCommitIndex: commit}
+// heartbeat returns a request that gives a node only the sender's term and name.
+func (r *snapshotRequest) heartbeat() *raft.AppendEntriesRequest {
+	return &raft.AppendEntriesRequest{RPCHeader: r.RPCHeader, Term: r.Term}
 }
 
 // receiveSnapshot gives a node a leader's snapshot.
@@ -40,7 +40,7 @@ func (s *Stage) receiveSnapshot(m *message, r *snapshotRequest) {
 		step.Head = fmt.Sprintf("%s refuses %s's snapshot", name, leader)
 		step.Why = fmt.Sprintf("the message is from term %d, but %s is already in term %d", r.Term, name, before.term)
 	case index <= before.applied: // the library would go back to the older state
-		p.receive(r.heartbeat(before.commit))
+		p.receive(r.heartbeat())
 		answer = &raft.InstallSnapshotResponse{Term: r.Term, Success: true}
 		step.Head = fmt.Sprintf("%s only acknowledges %s's snapshot", name, leader)
 		step.Why = fmt.Sprintf("it has already applied entry %d", index)
@@ -68,7 +68,7 @@ func (s *Stage) install(m *message, r *snapshotRequest) (answer any) {
 	}
 	n.disk.compacted.Store(index)
 	n.process.reopen(n.disk) // the library remembers the end of the old log: hashicorp/raft#697
-	n.process.receive(r.heartbeat(before.commit))
+	n.process.receive(r.heartbeat())
 
 	read := &s.shown[m.to].Read
 	if slices.ContainsFunc(n.disk.entries()[:index], func(e entry) bool { return e.move == read.move }) {

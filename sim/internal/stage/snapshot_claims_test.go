@@ -30,8 +30,8 @@ var snapshotClaims = []claim{
 		return m.is().role == "follower" && m.is().term == m.n[0] && m.is().applied == m.n[1] && m.was().snapshot == m.n[1]
 	}},
 	{`It has no entries to replay.`, func(m *moment) bool { return m.is().isEmpty() }},
-	{`It replays later entries once it learns that they are committed.`, func(m *moment) bool {
-		return !m.is().isEmpty() && m.is().commit == 0
+	{`It cannot replay later entries yet, since it does not know whether they are committed.`, func(m *moment) bool {
+		return !m.is().isEmpty() && m.is().commit == m.is().snapshot
 	}},
 	{`both logs end in term #, and @'s last index \(#\) is (higher|lower) than its own \(#\).`, func(m *moment) bool {
 		isOwnEnd := len(m.is().log) == m.n[2] && m.is().termAt(m.n[2]) == m.n[0]

@@ -138,6 +138,7 @@ func TestSnapshotsOnTheStage(t *testing.T) {
 		{`button("Hold it back")`, "London's snapshot is held back"},
 		{`button("Deliver it now")`, "Kyiv installs London's snapshot"},
 		{`visit(() => location.hash = "stage=free.16.z1e0n9z0e0e0e0e0").then(() => textOf(".earlier"))`, "≤3"},
+		{`visit(() => location.hash = "stage=compacted.24.n24").then(() => textOf(".stage-plan b"))`, "Kyiv's state: buffer = 30 km"},
 	} {
 		mustGive(t, p, []trial{step, {misfits + ` || "all fits"`, "all fits"}})
 	}

@@ -183,12 +183,12 @@ function ofSnapshotAnswer({ term }, request, from) {
  */
 export function meaningsWith({ index, term, holds }) {
   return {
-    log: `The entries after its snapshot, which is on disk too: lastIncludedIndex ${index}, lastIncludedTerm ${term}, ` +
-      `state ${wordsOfState(holds)}.`,
-    commitIndex: "The highest entry that this node has marked as committed. After a crash it is 0. " +
-      "In hashicorp/raft, loading a snapshot does not raise it, although a snapshot covers only committed entries.",
-    lastApplied: "The highest entry that its state includes. " +
-      `After a crash, the node loads its snapshot, and replays only the entries after ${index}.`,
+    snapshot: `lastIncludedIndex ${index}, lastIncludedTerm ${term}, state ${wordsOfState(holds)}. ` +
+      `It also has the members and the clients' serial numbers as of entry ${index}.`,
+    log: "The entries after its snapshot.",
+    commitIndex: "The highest entry that this node knows to be committed. " +
+      `After a crash it starts at ${index}, since a snapshot covers only committed entries.`,
+    lastApplied: `The highest entry that its state includes. After a crash, the node loads its snapshot and starts at ${index}.`,
   };
 }
 
@@ -198,7 +198,7 @@ export const NODE_MEANINGS = {
     "A new leader learns it only by committing an entry of its own term, so it starts with a no-op.",
   lastApplied: "The highest entry that the node has applied to its state machine. " +
     "In the Raft visualizer, it catches up with commitIndex in the same step. " +
-    "After a crash, the state machine is empty, and all entries are applied again.",
+    "After a crash, the state machine is empty.",
   currentTerm: "The latest term that the node has adopted. " +
     "It is on disk, because a node that forgot it could follow a deposed leader, or vote again in an old term.",
   votedFor: "The candidate it voted for in currentTerm, cleared in each new term. " +
