@@ -107,6 +107,7 @@ func TestExampleVerifier(t *testing.T) {
 	c.submit("london", full, terms.Move{Verb: terms.VerbSay, Text: "all fields"})
 	readmit(c)
 	checkHonest("honest", c)
+	checkHonest("changed voters", withChangedVoters(t))
 
 	changed := slices.Clone(c.log)
 	for i := range changed {

@@ -47,13 +47,15 @@ func (s *Signers) has(id string) bool {
 	return s != nil && (slices.Contains(s.Capitals, id) || slices.Contains(s.GivenKeys, id))
 }
 
-// Change is a restore, an expulsion or an admission.
+// Change is a restore, an expulsion, an admission, or a later change of the voters.
 type Change struct {
 	Move     uint64     `json:"move"`
 	Kind     ChangeKind `json:"kind"`
 	Capital  string     `json:"capital,omitempty"`   // who is expelled or admitted
 	By       *Signers   `json:"by,omitempty"`        // nil for a restore, which nobody signs
 	GivenKey bool       `json:"given_key,omitempty"` // a former member is admitted with another key than its own
+
+	ChangesVoters bool `json:"changes_voters,omitempty"` // it applies to the votes on later plans
 }
 
 // ChangeKind is the kind of a Change.
@@ -64,6 +66,8 @@ const (
 	Restore   ChangeKind = "restore"
 	Expulsion ChangeKind = "expulsion"
 	Admission ChangeKind = "admission"
+	Seating   ChangeKind = "seating"   // a member gets seats
+	Unseating ChangeKind = "unseating" // a capital that was expelled earlier loses its seats
 )
 
 // Fingerprint returns the SHA-256 of a public key, in hexadecimal.
@@ -144,32 +148,41 @@ func (c *Capital) takeKey(key []byte, move uint64, admitted bool, givenBy *Signe
 	}
 }
 
-// changeMembers notes the admission or expulsion that a move completes, if it does. It returns the
+// changeMembers notes the change of members or voters that a move completes, if it does. It returns the
 // moves that still support a motion.
 func (p *Proof) changeMembers(e *terms.Entry, motions []*terms.Entry) []*terms.Entry {
-	if !hasEvent(e, terms.EventAdmitted) && !hasEvent(e, terms.EventExpelled) {
+	changesMember := hasEvent(e, terms.EventAdmitted) || hasEvent(e, terms.EventExpelled)
+	changesVoters := hasEvent(e, terms.EventSeated)
+	if !changesMember && !changesVoters {
 		return motions
 	}
 	m := &e.Move
-	change := Change{Move: e.Result.Sequence, Kind: Expulsion, Capital: subject(m), By: &Signers{Capitals: []string{}}}
+	change := Change{Move: e.Result.Sequence, Kind: Expulsion, Capital: subject(m), By: &Signers{Capitals: []string{}},
+		ChangesVoters: changesVoters}
 	for _, x := range motions {
 		same := x.Move.Verb == m.Verb && subject(&x.Move) == change.Capital && (m.Verb == terms.VerbExpel || reflect.DeepEqual(x.Move.Admit, m.Admit))
 		switch {
 		case !same || change.By.has(x.Move.Capital):
+		case changesVoters && !m.Seating.Equal(x.Move.Seating):
 		case p.givenBy[x.Result.Sequence-1] == nil:
 			change.By.Capitals = append(change.By.Capitals, x.Move.Capital)
 		default:
 			change.By.GivenKeys = append(change.By.GivenKeys, x.Move.Capital)
 		}
 	}
-	if m.Verb == terms.VerbAdmit {
+	switch {
+	case !changesMember && m.Verb == terms.VerbAdmit:
+		change.Kind = Seating
+	case !changesMember:
+		change.Kind = Unseating
+	case m.Verb == terms.VerbAdmit:
 		c := p.byID[change.Capital]
 		c.enter(m.Admit, change.Move, change.By)
 		change.Kind, change.GivenKey = Admission, c.givenBy != nil
 	}
 	p.Changes = append(p.Changes, change)
 	return slices.DeleteFunc(motions, func(x *terms.Entry) bool {
-		return subject(&x.Move) == change.Capital || x.Move.Capital == change.Capital
+		return subject(&x.Move) == change.Capital || change.Kind == Expulsion && x.Move.Capital == change.Capital
 	})
 }
 

@@ -232,3 +232,34 @@ func TestDamagedFiles(t *testing.T) {
 		}
 	}
 }
+
+// withChangedVoters returns a record with each kind of seating. One supporter carries a motion.
+func withChangedVoters(t *testing.T) *conference {
+	stage := terms.Stage{Name: "parties", Members: []string{"kyiv", "moscow"}, Rule: terms.Rule{Kind: terms.RuleUnanimous}}
+	c := found(t, terms.Procedure{Name: "plan", Stages: []terms.Stage{stage}}, &terms.Rule{Kind: terms.RuleYes, N: 1})
+	london := &terms.Capital{ID: "london", Name: "London", Role: terms.Belligerent, Key: public(c.keys["london"])}
+	admit := terms.Move{Verb: terms.VerbAdmit, Admit: london, Seating: &terms.Seating{Seats: []string{"plan/1/members"}}}
+	expel := terms.Move{Verb: terms.VerbExpel, Against: "london", Seating: &terms.Seating{}}
+	c.submit("kyiv", admit)
+	c.submit("moscow", terms.Move{Verb: terms.VerbExpel, Against: "london"})
+	c.submit("kyiv", expel)
+	c.submit("moscow", admit)
+	c.restore()
+	c.submit("kyiv", proposal("truce", "un"))
+	c.submit("moscow", consent)
+	c.submit("london", consent)
+	c.submit("moscow", expel)
+	return c
+}
+
+func TestChangesOfVotersAreListed(t *testing.T) {
+	c := withChangedVoters(t)
+	c.wantTold("Move 2 sets how London votes on later plans, signed by Kyiv.",
+		"Move 3 expels London, signed by Moscow.",
+		"Move 4 removes London from the voters on later plans where the rule allows, signed by Kyiv.",
+		"Move 5 admits London, signed by Moscow; this also applies",
+		"Move 9 expels London, signed by Moscow; this also applies")
+	if got := c.proof().Agreed[0]; len(got.Stages[0].Members) != 3 || len(got.Signed) != 3 {
+		t.Errorf("the stages are %v, signed by %v; want all three capitals", got.Stages, got.Signed)
+	}
+}

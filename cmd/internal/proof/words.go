@@ -90,13 +90,24 @@ func (c *Change) words(w report.Words) string {
 			"Such moves are unsigned, and moves after move %d may have been dropped", c.Move, c.Move-1)
 	}
 	who, by := w.Amid([]string{c.Capital}), signers(w, c.By)
+	voters := ""
+	if c.ChangesVoters {
+		voters = "; this also applies to the votes on later plans"
+	}
 	switch {
+	case c.Kind == Seating:
+		return fmt.Sprintf("move %d sets how %s votes on later plans, signed by %s", c.Move, who, by)
+	case c.Kind == Unseating:
+		return fmt.Sprintf("move %d removes %s from the voters on later plans where the rule allows, signed by %s",
+			c.Move, who, by)
+	case c.Kind == Expulsion && c.ChangesVoters:
+		return fmt.Sprintf("move %d expels %s, signed by %s%s, where the rule allows", c.Move, who, by, voters)
 	case c.Kind == Expulsion:
 		return fmt.Sprintf("move %d expels %s, signed by %s", c.Move, who, by)
 	case c.GivenKey:
-		return fmt.Sprintf("move %d readmits %s with a DIFFERENT KEY, given by %s", c.Move, who, by)
+		return fmt.Sprintf("move %d readmits %s with a DIFFERENT KEY, given by %s%s", c.Move, who, by, voters)
 	}
-	return fmt.Sprintf("move %d admits %s, signed by %s", c.Move, who, by)
+	return fmt.Sprintf("move %d admits %s, signed by %s%s", c.Move, who, by, voters)
 }
 
 func (c *Capital) describe(g *page) {
