@@ -46,13 +46,16 @@ func (n *Node) commonFormat() int {
 	if len(n.membersBelow(format.Newest)) == 0 {
 		return format.Newest
 	}
-	if recorded := n.fsm.Format(); recorded >= format.Vouching {
-		return recorded
-	}
-	common := format.Vouching // only a charter brings format.OwnWords
+	common := format.Newest
 	for _, id := range n.otherMembers() {
 		reads, _ := n.cfg.Programs.Reads(id)
 		common = min(common, reads)
+	}
+	if common == format.OwnWords { // only a charter brings this format
+		common = format.Vouching
+	}
+	if recorded := n.fsm.Format(); recorded >= format.Vouching {
+		return max(common, recorded)
 	}
 	return common
 }

@@ -88,8 +88,11 @@ func TestVouchingBeginsWithTheLastUpgradeAndStays(t *testing.T) {
 			{format.Oldest, format.Vouching, statement("c goes back too late")},
 			{format.Newest, format.Newest, statement("all are upgraded")},
 			{format.OwnWords, format.Vouching, statement("c goes back before a replacement")},
+			{format.Replacing, format.Replacing, statement("all can read a replacement")},
 			{format.Newest, format.Newest, replacement},
 			{format.OwnWords, format.Replacing, statement("c goes back after it")},
+			{format.Newest, format.Newest, terms.Move{Verb: terms.VerbExpel, Against: "c", Seating: &terms.Seating{}}},
+			{format.Replacing, format.Seating, statement("c goes back after a seating that is not carried")},
 		} {
 			programs["a"].reads.Store("c", step.reads)
 			c.submit("a", step.move)

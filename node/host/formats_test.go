@@ -43,6 +43,7 @@ func TestTheDataFormatRisesOnlyWhenItMust(t *testing.T) {
 		"later words under edition 3":     {3, entry(4), guardedDataFormat},
 		"a vouch under edition 5":         {5, entry(4), DataFormat},
 		"a replacement under edition 5":   {5, entry(6), replacingDataFormat},
+		"a seating after a replacement":   {5, entry(6, 7, 4), seatingDataFormat},
 		"a replacement between vouches":   {3, entry(4, 6, 4), replacingDataFormat},
 	} {
 		for _, already := range []bool{false, true} { // true: an earlier release has stored it

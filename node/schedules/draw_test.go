@@ -101,6 +101,12 @@ func membersSchedule(seed int64) schedule {
 		}
 		at += randomTime(r, 4000*ms)
 	}
+	withSeating := map[string]string{"admit": "seat", "expel": "unseat"}
+	for i, x := range s.steps {
+		if fault := withSeating[x.fault]; fault != "" && r.Intn(2) == 0 {
+			s.steps[i].fault = fault
+		}
+	}
 	slices.SortStableFunc(s.steps, func(a, b step) int { return cmp.Compare(a.at, b.at) })
 	return s
 }

@@ -116,6 +116,11 @@ func (w *world) begin(s step) (end func()) {
 		w.moveAbout(c, terms.Move{Verb: terms.VerbAdmit, Admit: new(c.description())})
 	case "expel":
 		w.moveAbout(c, terms.Move{Verb: terms.VerbExpel, Against: c.id})
+	case "seat":
+		seating := &terms.Seating{Seats: w.charter.SeatsOf(w.capitals[0].id)}
+		w.moveAbout(c, terms.Move{Verb: terms.VerbAdmit, Admit: new(c.description()), Seating: seating})
+	case "unseat":
+		w.moveAbout(c, terms.Move{Verb: terms.VerbExpel, Against: c.id, Seating: &terms.Seating{}})
 	case "remove":
 		if !w.allowLoss(c, false) {
 			break

@@ -2,6 +2,7 @@ package schedules
 
 import (
 	"context"
+	"reflect"
 	"slices"
 	"time"
 
@@ -17,7 +18,36 @@ func (w *world) setMember(c *capital, member bool) {
 }
 
 // recordsMembers reports whether the schedule changes the members through moves.
-func (w *world) recordsMembers() bool { return w.count("admit")+w.count("expel") > 0 }
+func (w *world) recordsMembers() bool {
+	return w.count("admit")+w.count("expel")+w.count("seat")+w.count("unseat") > 0
+}
+
+// checkVoters checks that crashes, snapshots and lost disks have left each node with the voters that its record gives.
+func (w *world) checkVoters() {
+	for _, c := range w.capitals {
+		n, _ := c.current()
+		if n == nil || !w.recordsMembers() {
+			continue
+		}
+		var got []terms.Procedure
+		var moves uint64
+		if _, err := n.Read(n.Context(), node.Local, func(s *terms.State) { got, moves = s.Voting(), s.Sequence() }); err != nil {
+			continue // checkProgress reports a member that does not work
+		}
+		var want []terms.Procedure
+		for _, e := range n.Record()[:moves] {
+			seated := slices.IndexFunc(e.Result.Events, func(x terms.Event) bool { return x.Kind == terms.EventSeated })
+			if isCarried := e.Move.Seating != nil && !e.Result.Refused; isCarried != (seated >= 0) {
+				w.ledger.fail("voters: at %s, the seating %v has the result %+v", c.id, e.Move.Seating, e.Result)
+			} else if isCarried {
+				want = *e.Result.Events[seated].Facts.Voting
+			}
+		}
+		if !reflect.DeepEqual(got, want) {
+			w.ledger.fail("voters: %s has %v, but its record gives %v", c.id, got, want)
+		}
+	}
+}
 
 // membersAt returns the capitals that are members according to a node's record.
 func (w *world) membersAt(n *node.Node) (members []*capital) {

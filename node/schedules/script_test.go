@@ -58,6 +58,8 @@ var faultKinds = map[string]string{
 	"snapshot":      "the capital takes a snapshot",
 	"admit":         "another capital submits the move that admits the capital",
 	"expel":         "another capital submits the move that expels the capital, whose node keeps running",
+	"seat":          "like admit, and the capital votes on new plans",
+	"unseat":        "like expel, and the capital no longer votes on new plans",
 	"remove":        "until the end of the step, the capital is not in Raft's configuration; can be skipped like wipe",
 }
 

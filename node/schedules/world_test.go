@@ -28,7 +28,7 @@ type world struct {
 	ledger   ledger
 	leader   *capital // has the role "leader": see find
 	talks    talks
-	motions  sync.WaitGroup // the moves of the steps "admit" and "expel"
+	motions  sync.WaitGroup // the moves of the steps that admit and expel
 	confined func()         // cuts the links of a step "confine" again; nil if there is none
 	onHealed func()         // called when all faults are healed
 
@@ -88,6 +88,7 @@ func (w *world) play() []string {
 			w.run()
 		}
 		w.checkTalks()
+		w.checkVoters()
 		failures = w.ledger.check(w.records())
 		for _, c := range w.capitals {
 			c.crash()

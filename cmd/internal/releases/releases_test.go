@@ -40,6 +40,7 @@ func TestReleases(t *testing.T) {
 		all = all[len(all)-1:]
 		t.Run("mixed", func(t *testing.T) { testMixedWithLatest(t, release(t, latest), present) })
 	}
+	t.Run("voters", func(t *testing.T) { testVoters(t, release(t, "271806c2"), present) })
 	for _, line := range all {
 		commit, promise, _ := strings.Cut(line, " ")
 		t.Run(commit, func(t *testing.T) {
