@@ -132,7 +132,8 @@ func (w Words) ReplacementNotes(all []account.Replacement) []string {
 		if x.OldStatus != terms.InForce {
 			state = " is not replaced yet: "
 		}
-		return w.Plan(x.Old) + state + w.Plan(x.Successor) + " does not bind " + missing + "."
+		return w.Plan(x.Old) + state + w.Plan(x.Successor) + " does not bind " + missing +
+			w.expelledAmong(x.Missing, x.Old) + "."
 	})
 }
 

@@ -97,7 +97,8 @@ func (w Words) contradiction(c inforce.Contradiction) string {
 	note := fmt.Sprintf("%s and %s give %s different values. Both bind %s.",
 		earlier, later, w.Terms(c.Terms), w.Amid(c.Capitals))
 	if c.IsReplacement {
-		return fmt.Sprintf("%s %s replaces %s once it also binds %s.", note, later, earlier, w.Amid(c.Missing))
+		missing := w.Amid(c.Missing) + w.expelledAmong(c.Missing, c.Plans[0])
+		return fmt.Sprintf("%s %s replaces %s once it also binds %s.", note, later, earlier, missing)
 	}
 	return note + " Neither replaces the other."
 }

@@ -55,6 +55,8 @@ func fillIn(format, subject string) string {
 func phraseFor(m *terms.Move, adopted bool) phrase {
 	p := phrases[m.Verb]
 	switch {
+	case changesVoters(m):
+		p = seatingPhrase(m)
 	case m.Verb == terms.VerbConfirm && m.Step == "":
 		p.one, p.many = "confirms the accusation %s", "confirm the accusation %s"
 	case m.Verb == terms.VerbExtend && m.Step != "":

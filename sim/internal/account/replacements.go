@@ -98,7 +98,7 @@ func (b *Book) binds(v *vote, capital string) bool {
 	if isBound, hasChanged := v.fate.ties[capital]; hasChanged {
 		return isBound
 	}
-	if p := b.charter.Procedure(v.procedure); p != nil && len(p.Binds) > 0 {
+	if p := cmp.Or(v.voting, b.charter.Procedure(v.procedure)); p != nil && len(p.Binds) > 0 {
 		return slices.Contains(p.Binds, capital)
 	}
 	for _, s := range slices.Backward(v.stages) {

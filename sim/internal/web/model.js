@@ -58,7 +58,7 @@ export class Run {
       needs: film.needs, summary: film.summary, caveat: film.caveat, seed: film.seed, on: film.on,
       start: film.start, end: film.end, capitals: film.capitals, before: film.before, ending: film.ending,
       failed: film.failed, place: film.place, live, still: Boolean(film.still), political: Boolean(film.political), dating: film.dating, zone: film.zone ?? 0,
-      seconds: Boolean(film.seconds), agreements: [] });
+      laterNeeds: film.laterNeeds, seconds: Boolean(film.seconds), agreements: [] });
     this.raftEnd = 0;
     this.clock = [];
     this.role = film.capitals.map(() => new Track([DOWN, 0]));

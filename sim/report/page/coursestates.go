@@ -173,6 +173,7 @@ func (l *Live) course() *course {
 	p.addObserved()
 	p.Spans = append(p.Spans[:facts], l.withNoted(p.Spans[facts:], run)...)
 	p.trimStalls(l.entries)
+	l.addExpulsions(p)
 	return &p.course
 }
 

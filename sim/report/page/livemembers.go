@@ -3,6 +3,8 @@ package page
 import (
 	"slices"
 	"time"
+
+	"github.com/parley-sim/parley/node/terms"
 )
 
 // expelledRole is the role of a node that no longer counts, whether it runs or not. See roleCode.
@@ -75,4 +77,47 @@ func (l *Live) votes(c int) bool {
 // raftTime returns the Raft time of an observation. It never goes back.
 func (l *Live) raftTime(at time.Time) time.Duration {
 	return max(at.Sub(l.charter.Start.Time()), 0, l.raftEnd)
+}
+
+// laterNeeds is the voting rule for new plans, once the record has a certain number of moves.
+type laterNeeds struct {
+	Moves uint64   `json:"moves"`
+	Needs []string `json:"needs"`
+}
+
+// needs returns the first voting rule and its changes, if the cluster has only one procedure. The caller holds mu.
+func (l *Live) needs() (first []string, later []laterNeeds) {
+	if len(l.charter.Procedures) != 1 {
+		return nil, nil
+	}
+	name := l.charter.Procedures[0].Name
+	for i := range l.entries {
+		result := &l.entries[i].Result
+		for _, e := range result.Events {
+			if e.Facts != nil && e.Facts.Voting != nil {
+				plan := &terms.PlanView{Procedure: name, Voting: &(*e.Facts.Voting)[0]}
+				later = append(later, laterNeeds{result.Sequence, l.words().NeedsOf(plan)})
+			}
+		}
+	}
+	return l.words().Needs(name, nil), later
+}
+
+// addExpulsions adds a span for each time in which a capital is expelled. Call it after addPlans.
+func (l *Live) addExpulsions(p *plotter) {
+	open := map[string]int{} // by capital: the index of its span
+	for i := range l.entries {
+		for _, e := range l.entries[i].Result.Events {
+			switch e.Kind {
+			case terms.EventExpelled:
+				open[e.Capitals[0]] = len(p.Spans)
+				p.Spans = append(p.Spans, span{Kind: spanExpelled, Lanes: l.placesOf(e.Capitals), Words: []string{"expelled"},
+					From: int64(e.Time), FromOrder: p.entryOrders[i], To: p.run.EndsAt, Open: true})
+			case terms.EventAdmitted:
+				if at, wasExpelled := open[e.Capitals[0]]; wasExpelled {
+					p.Spans[at].endAt(int64(e.Time), p.entryOrders[i])
+				}
+			}
+		}
+	}
 }

@@ -161,7 +161,7 @@ export class Column {
     if (place.at[run.place] !== this.step) this.details.close();
     this.step = place.at[run.place];
     this.showExpected(isLast);
-    this.head.show(plan, plans);
+    this.head.show(plan, plans, isLast ? Infinity : run.moves(moment.t));
     this.notice?.show(run, moment.t, this.timeline.answers);
     this.story.show(i);
     this.machines?.show(place.at[run.place]);

@@ -202,6 +202,7 @@ export class Drawing {
       if (span.lanes?.[0] !== capital) continue;
       if (span.kind === "leader") this.drawLeader(span, lane);
       if (span.kind === "stalled") this.drawStall(span, lane);
+      if (span.kind === "expelled") this.drawExpulsion(span, lane);
     }
     const bands = bandsOf(run, frame.plan, capital);
     const beneath = bands.map((band) => rectOf({ ...extentOf(band, this.placement), top: y - MARK, bottom: y + MARK }));
@@ -234,6 +235,16 @@ export class Drawing {
     const box = this.place(span, lane, lane.y - 4, lane.y + 4);
     this.shapes.push(s("rect.trouble.stalled", rectOf(box), this.titleOf(span, span.words[0])));
     this.label(RANK.text, "raft.fault", within(box, lane.y - 12, span.words, false));
+  }
+
+  /**
+   * @param {Span} span
+   * @param {Lane} lane
+   */
+  drawExpulsion(span, lane) {
+    const box = this.place(span, lane, lane.y - 4, lane.y + 4);
+    this.shapes.push(s("rect.expelled", rectOf(box), this.titleOf(span, `${lane.name} is expelled`)));
+    this.label(RANK.text, "expelled", within(box, lane.y - 12, span.words, false));
   }
 
   /**

@@ -42,11 +42,12 @@ export class Head {
   /**
    * @param {Plan | undefined} plan the one to show
    * @param {Plan[]} plans all, at that moment
+   * @param {number} moves how many the record has then
    */
-  show(plan, plans) {
+  show(plan, plans, moves) {
     if (!this.width) this.reserve();
     this.outcome.show(stateOf(plan, this.run, plans));
-    patch(this.rule, ruleOf(plan, this.run));
+    patch(this.rule, ruleOf(plan, this.run, moves));
     if (this.el.classList.contains(SQUEEZES[0])) this.squeeze();
   }
 
@@ -148,8 +149,13 @@ function joined(...sentences) {
  * ruleOf returns the Needs line of `parley run`. While a vote with several stages is open, the present one is bold.
  * @param {Plan | undefined} plan
  * @param {Run} run
+ * @param {number} moves how many the record has
  */
-function ruleOf(plan, run) {
+function ruleOf(plan, run, moves = Infinity) {
+  if (!plan && run.laterNeeds) {
+    const needs = run.laterNeeds.findLast((change) => change.moves <= moves)?.needs ?? run.needs ?? [];
+    return [h("b", {}, "Needs"), h("span", {}, " ", needs.join(" · "))];
+  }
   const shown = plan ?? run.plans.values().next().value?.values[0];
   /** @type {string[]} */
   const stages = shown?.needs ?? run.needs ?? [];

@@ -45,7 +45,7 @@ export function deadlinesOf(run, plan) {
 }
 
 /** @param {Span} span */
-export const isFault = (span) => !span.plan && span.kind !== "leader" && span.kind !== "stalled";
+export const isFault = (span) => !span.plan && !["leader", "stalled", "expelled"].includes(span.kind);
 
 /**
  * faultsOf returns the faults in a capital's row, the earliest first.

@@ -49,7 +49,8 @@
 /**
  * @typedef {import("../model.js").Run & {start: number, still: boolean, live: boolean, political: boolean, dating: number, zone: number, place: number,
  *   id: string, title: string, label: string, about: string[], caveat?: string, failed?: string, seed: number, on: string, before: Plan, ending?: Ending,
- *   capitals: {id: string, name: string}[], course: Course, summary?: string, needs?: string[], seconds: boolean}} Run
+ *   capitals: {id: string, name: string}[], course: Course, summary?: string, needs?: string[], seconds: boolean,
+ *   laterNeeds?: {moves: number, needs: string[]}[]}} Run
  */
 /** @typedef {{same: boolean, text: string, moves: number[]}} Difference */
 /** @typedef {{runs: any[], live?: string, difference?: Difference}} Film */

@@ -505,6 +505,7 @@
         political: Boolean(film2.political),
         dating: film2.dating,
         zone: film2.zone ?? 0,
+        laterNeeds: film2.laterNeeds,
         seconds: Boolean(film2.seconds),
         agreements: []
       });
@@ -1988,11 +1989,12 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     /**
      * @param {Plan | undefined} plan the one to show
      * @param {Plan[]} plans all, at that moment
+     * @param {number} moves how many the record has then
      */
-    show(plan, plans) {
+    show(plan, plans, moves) {
       if (!this.width) this.reserve();
       this.outcome.show(stateOf(plan, this.run, plans));
-      patch(this.rule, ruleOf(plan, this.run));
+      patch(this.rule, ruleOf(plan, this.run, moves));
       if (this.el.classList.contains(SQUEEZES[0])) this.squeeze();
     }
     /** reserve makes room for the highest state of the run. */
@@ -2063,7 +2065,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   function joined(...sentences) {
     return sentences.filter(Boolean).join(" ");
   }
-  function ruleOf(plan, run) {
+  function ruleOf(plan, run, moves = Infinity) {
+    if (!plan && run.laterNeeds) {
+      const needs = run.laterNeeds.findLast((change) => change.moves <= moves)?.needs ?? run.needs ?? [];
+      return [h("b", {}, "Needs"), h("span", {}, " ", needs.join(" · "))];
+    }
     const shown2 = plan ?? run.plans.values().next().value?.values[0];
     const stages = shown2?.needs ?? run.needs ?? [];
     if (!stages.length) return [];
@@ -2304,7 +2310,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     const last = run.live ? run.end : Infinity;
     return run.course.deadlines.filter((deadline) => deadline.plan === plan && !deadline.superseded && deadline.at <= last);
   }
-  var isFault = (span) => !span.plan && span.kind !== "leader" && span.kind !== "stalled";
+  var isFault = (span) => !span.plan && !["leader", "stalled", "expelled"].includes(span.kind);
   function faultsOf(run, capital) {
     return run.course.spans.filter((span) => isFault(span) && span.lanes?.includes(capital)).sort((a, b) => a.from - b.from);
   }
@@ -6253,6 +6259,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         if (span.lanes?.[0] !== capital) continue;
         if (span.kind === "leader") this.drawLeader(span, lane);
         if (span.kind === "stalled") this.drawStall(span, lane);
+        if (span.kind === "expelled") this.drawExpulsion(span, lane);
       }
       const bands = bandsOf(run, frame.plan, capital);
       const beneath = bands.map((band) => rectOf({ ...extentOf(band, this.placement), top: y - MARK, bottom: y + MARK }));
@@ -6283,6 +6290,15 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const box = this.place(span, lane, lane.y - 4, lane.y + 4);
       this.shapes.push(s("rect.trouble.stalled", rectOf(box), this.titleOf(span, span.words[0])));
       this.label(RANK.text, "raft.fault", within(box, lane.y - 12, span.words, false));
+    }
+    /**
+     * @param {Span} span
+     * @param {Lane} lane
+     */
+    drawExpulsion(span, lane) {
+      const box = this.place(span, lane, lane.y - 4, lane.y + 4);
+      this.shapes.push(s("rect.expelled", rectOf(box), this.titleOf(span, `${lane.name} is expelled`)));
+      this.label(RANK.text, "expelled", within(box, lane.y - 12, span.words, false));
     }
     /**
      * drawBand says what a node holds, on its line.
@@ -6978,7 +6994,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       if (place2.at[run.place] !== this.step) this.details.close();
       this.step = place2.at[run.place];
       this.showExpected(isLast);
-      this.head.show(plan, plans);
+      this.head.show(plan, plans, isLast ? Infinity : run.moves(moment.t));
       this.notice?.show(run, moment.t, this.timeline.answers);
       this.story.show(i);
       this.machines?.show(place2.at[run.place]);
@@ -7850,8 +7866,14 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.awaited = plan;
       this.show();
     }
+    /** members returns the capitals that are not expelled. */
+    members() {
+      const { capitals, course } = this.view.run;
+      const expulsions = (course?.spans ?? []).filter((span) => span.kind === "expelled" && span.open);
+      return capitals.filter((_, c) => !expulsions.some((span) => span.lanes?.includes(c)));
+    }
     show() {
-      const { capitals } = this.view.run;
+      const capitals = this.members();
       if (!capitals.some(({ id }) => id === this.capital)) this.capital = capitals[0].id;
       const plan = this.pinPlan();
       const isNewVersion = plan && plan.plan === this.plan?.plan && plan.version !== this.plan.version;
@@ -7902,9 +7924,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     /** rows keeps an open form even while the controls are off, so that the user can go on typing. */
     rows() {
       if (this.isOff && !this.move) return this.whyOff();
-      const { capitals } = this.view.run;
       const { name } = this.node();
-      const choices = buttons("capital", capitals, [this.capital], (id) => this.choose(id));
+      const choices = buttons("capital", this.members(), [this.capital], (id) => this.choose(id));
       return [
         h("div.actors", {}, h("h2", {}, "Act as"), row(choices)),
         h("div.faults", { "data-part": "faults", tabindex: -1 }, this.faultRows()),
