@@ -109,6 +109,9 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 	} else {
 		done, err = changeLines(ctx, c, s, conference, f)
 	}
+	if errors.As(err, &partlyDone{}) && len(f.Capitals) > 0 {
+		connect.NoteFault(e, s, note, f, awaitNetwork(ctx, s, (*host.Network).Settled))
+	}
 	if err != nil {
 		return err
 	}

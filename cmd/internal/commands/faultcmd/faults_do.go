@@ -28,11 +28,21 @@ func folderOf(s *connect.Session, conference *host.Conference, id string) (*host
 		if err := host.CheckReadable(filepath.Join(conference.Folder, id)); err != nil {
 			return nil, err
 		}
-		return nil, console.Usagef("%s is missing %s's data directory; nothing was changed.\n%s",
+		return nil, console.Usagef("%s is missing %s's data directory.\n%s",
 			conference.Folder, id, s.MissingAdvice(id))
 	}
-	return conference.Configs[i], nil
+	config := conference.Configs[i]
+	if !host.IsLoopback(config.API.Address()) {
+		return nil, console.Usagef("%s's node is at %s, but this command works only on loopback addresses such as 127.0.0.1.\n"+
+			"Stop or start the node manually", id, config.API.Address())
+	}
+	return config, nil
 }
+
+// partlyDone is the error of a restart that had to skip nodes. Its fault then names only those that have started.
+type partlyDone struct{ error }
+
+func (p partlyDone) Unwrap() error { return p.error }
 
 // crashOrRestart carries out a fault of machines, and returns what it did.
 func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session,
@@ -43,18 +53,17 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 		ids = st.Network.Down
 	}
 	var configs []*host.Config
+	var skipped []error
 	for _, id := range ids {
-		config, err := folderOf(s, conference, id)
-		if err != nil {
-			return "", err
+		if config, err := folderOf(s, conference, id); err != nil {
+			skipped = append(skipped, err)
+		} else {
+			configs = append(configs, config)
 		}
-		if !host.IsLoopback(config.API.Address()) {
-			return "", console.Usagef("%s's node is at %s, "+
-				"but \"parley %s\" works only on loopback addresses such as 127.0.0.1.\n"+
-				"Nothing was changed. Stop or start the node manually",
-				id, config.API.Address(), f.Kind)
-		}
-		configs = append(configs, config)
+	}
+	canDoPart := f.Kind == scenarios.FaultRestart && len(configs) > 0
+	if len(skipped) > 0 && !canDoPart {
+		return "", fmt.Errorf("%w.\nNothing was changed", errors.Join(skipped...))
 	}
 	var changed, unchanged, frozen []string
 	for _, config := range configs {
@@ -92,8 +101,11 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 		sentences = append(sentences, already+console.And(unchanged)+".")
 	}
 	if len(frozen) > 0 {
-		failure := "cannot restart " + console.And(frozen) + ". " + s.DownAdvice(frozen...) + "."
-		return "", errors.New(failure + "\n" + strings.Join(sentences, " "))
+		skipped = append(skipped, errors.New("cannot restart "+console.And(frozen)+". "+s.DownAdvice(frozen...)))
+	}
+	if len(skipped) > 0 {
+		f.Capitals = changed
+		return "", partlyDone{fmt.Errorf("%w.\n%s", errors.Join(skipped...), strings.Join(sentences, " "))}
 	}
 	if len(sentences) == 0 {
 		return "No nodes were down.", nil
