@@ -43,6 +43,7 @@ After a plan is adopted:
     parley consent truce --version 1 --as isle
     parley denounce truce --as isle
 
+To change the members, use "parley admit" and "parley expel".
 Run "parley help MOVE" for a move's options and examples.`
 
 const detailsHint = `Run "parley help COMMAND" for details.`
@@ -80,8 +81,9 @@ func groups(e *console.Env) []group {
 		[]*cli.Command{clustercmd.UpCommand(e), clustercmd.DownCommand(e), clustercmd.StatusCommand(e)},
 		clustercmd.PlanCommands(e),
 		[]*cli.Command{clustercmd.RecordCommand(e)},
+		movecmd.MemberCommands(e),
 	)
-	moves := append(movecmd.MoveCommands(e), movecmd.MemberCommands(e)...)
+	moves := movecmd.MoveCommands(e)
 	faults := append(faultcmd.FaultCommands(e), faultcmd.SkipCommand(e))
 	teach := []*cli.Command{teachcmd.StageCommand(e), teachcmd.LessonCommand(e), teachcmd.ClassCommand(e)}
 	analysts := []*cli.Command{analystcmd.ImportCommand(e), analystcmd.AnalyzeCommand(e), analystcmd.ExportCommand(e)}

@@ -17,7 +17,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 )
 
-// Makers returns the capitals of --as, before a session opens. A group, such as all, leaves out its expelled capitals.
+// Makers returns the capitals of --as, before a session opens. A group, such as all, has only present members.
 func Makers(c *cli.Context) ([]string, error) {
 	as := console.ValueOf(c, "as")
 	who, err := TargetOrDefault(c)
@@ -41,31 +41,28 @@ func Makers(c *cli.Context) ([]string, error) {
 	if err := c.Set("as", ""); err != nil { // the read is for no capital
 		return nil, err
 	}
-	expelled := readExpelled(c)
-	ids = slices.DeleteFunc(ids, func(id string) bool { return isFromGroup(id) && slices.Contains(expelled, id) })
+	if members := readMembers(c); members != nil {
+		ids = slices.DeleteFunc(ids, func(id string) bool { return isFromGroup(id) && !slices.Contains(members, id) })
+	}
 	if len(ids) == 0 {
 		return nil, console.Usagef("--as: all capitals in %q have been expelled", as)
 	}
 	return ids, c.Set("as", strings.Join(ids, ","))
 }
 
-// readExpelled calls Expelled in a session of its own. It ignores errors, since the move will report them.
-func readExpelled(c *cli.Context) []string {
+// readMembers reads the members in a session of its own. It ignores errors, since the move will report them.
+func readMembers(c *cli.Context) []string {
 	s, err := FindCapital(c, false)
 	if err != nil || s.connect(c) != nil {
 		return nil
 	}
 	defer s.Close()
-	return s.Expelled(c.Context)
+	return MembersOf(s.LatestCapitals(c.Context))
 }
 
 // Expelled returns the expelled capitals in the longest record, or nil if no node responds.
 func (s *Session) Expelled(ctx context.Context) (ids []string) {
-	_, reader := s.FurthestNode(ctx)
-	ctx, cancel := context.WithTimeout(ctx, LookUpTime)
-	defer cancel()
-	list, _ := reader.Capitals(ctx, node.Local)
-	for _, x := range list.Capitals {
+	for _, x := range s.LatestCapitals(ctx).Capitals {
 		if x.Expelled {
 			ids = append(ids, x.ID)
 		}

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/inputs"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/report"
 )
 
 // CheckResume returns an error unless a result of [SourceOfNames] describes an existing cluster. Of the flags
@@ -40,10 +40,22 @@ func CheckResume(conference *host.Conference, names *inputs.Source, isSet func(f
 		return nil
 	}
 	flags := console.And(console.NamesOf(wrong, func(flag string) string { return "--" + flag }))
-	needs := report.WordsForCommands(conference.Charter).Needs(procedures[0].Name, nil)
+	needs := presentNeeds(conference)
 	return console.Usagef("up: cannot change %s for the existing cluster in %s. Nothing was changed.\n"+
 		"There, a plan needs %s.\nTo resume that cluster, leave out %[1]s. To start over, add --fresh",
 		flags, child.Quote(conference.Folder), strings.Join(needs, "; "))
+}
+
+// presentNeeds says what a new plan needs by the longest record, in which the voters may have changed.
+func presentNeeds(conference *host.Conference) []string {
+	needs, longest := connect.NeedsOf(*conference.Charter, nil), uint64(0)
+	for _, config := range conference.Configs {
+		if stored, err := config.Record(); err == nil && stored.Info.Sequence > longest {
+			needs = connect.NeedsOf(*stored.State.Charter(), stored.State.Voting())
+			longest = stored.Info.Sequence
+		}
+	}
+	return needs
 }
 
 // splitVeto returns a rule without the clause that the key "veto" has added, and that clause's capitals, sorted.

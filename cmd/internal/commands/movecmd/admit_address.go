@@ -16,16 +16,6 @@ import (
 	"github.com/parley-sim/parley/sim/report"
 )
 
-// membersOf returns the ids of the capitals that are not expelled.
-func membersOf(list api.CapitalList) (ids []string) {
-	for _, x := range list.Capitals {
-		if !x.Expelled {
-			ids = append(ids, x.ID)
-		}
-	}
-	return ids
-}
-
 // checkAddresses returns an error if a member has one of the addresses of a new capital. If the
 // parameter apiAddress is not "", it also prints what to do about the addresses of expelled
 // capitals, which the settings can still have.

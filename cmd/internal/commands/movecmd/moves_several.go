@@ -12,7 +12,6 @@ import (
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -39,23 +38,6 @@ func moveAction(e *console.Env, verb terms.Verb) cli.ActionFunc {
 			return makeMove(c)
 		}
 		return j.inTurn(e, c, makers, makeMove)
-	}
-}
-
-// memberAction is like moveAction, for admit and expel. A list such as everyone can include the capital in
-// question, which has no say.
-func memberAction(e *console.Env, agree cli.ActionFunc) cli.ActionFunc {
-	return func(c *cli.Context) error {
-		makers, err := connect.Makers(c)
-		if err != nil {
-			return err
-		}
-		if len(makers) < 2 {
-			return agree(c)
-		}
-		subject := scenarios.MatchID(c.Args().First(), makers)
-		others := console.Those(makers, func(id string) bool { return id != subject })
-		return new(joint).inTurn(e, c, others, agree)
 	}
 }
 

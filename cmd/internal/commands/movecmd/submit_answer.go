@@ -27,13 +27,7 @@ func answerText(e *console.Env, c *cli.Context, s *connect.Session, m *terms.Mov
 	}
 	words, style := report.WordsForCommands(s.Charter), e.Style(c)
 	notes := text.NewPage(style)
-	note := func(line string) {
-		if style.Piped {
-			notes.Para(text.Plain, "", "", line)
-		} else {
-			notes.Line(e.Wrap(c, text.Clean(line))) // it keeps commands whole
-		}
-	}
+	note := func(line string) { notes.Line(e.Wrap(c, text.Clean(line))) } // it keeps commands whole
 	word := map[node.Outcome]string{node.Recorded: "RECORDED:", node.Refused: "REFUSED:"}[a.Outcome]
 	var row string
 	if word != "" && a.Sequence > 0 {
