@@ -54,3 +54,28 @@ func TestLivePageCountsMembersAndShowsLogs(t *testing.T) {
 	l.SetLog(&node.Log{Capital: "north", CommitIndex: 8, Entries: []node.LogEntry{clock}}, at.Add(9e9))
 	p.Await(`document.querySelector(".logs button.box.sure")?.textContent.includes("deadline")`)
 }
+
+func TestLivePageShowsAChangeOfTheVoters(t *testing.T) {
+	charter := &play(t, "three.yaml", southIsSilent("")).Scenario.Charter
+	l, state := NewLive(charter), terms.New(terms.Options{})
+	moves := []terms.Move{{Verb: terms.VerbCharter, Charter: charter}}
+	for _, id := range []string{"north", "south"} {
+		moves = append(moves, terms.Move{Verb: terms.VerbExpel, Against: "isle", Seating: &terms.Seating{},
+			Capital: id, Number: 1, Time: charter.Start})
+	}
+	for i := range moves {
+		l.Move(&terms.Entry{Index: uint64(i + 1), Move: moves[i], Result: state.Apply(&moves[i])})
+	}
+	first, later := l.needs()
+	if !strings.Contains(first[0], " of 3") || len(later) != 1 || later[0].Moves != 3 {
+		t.Fatalf("the rule is %q, and later %v; want three voters until move 3", first, later)
+	}
+	server := httptest.NewServer(l.Handler())
+	t.Cleanup(func() {
+		server.CloseClientConnections()
+		server.Close()
+	})
+	p := browser.Open(t, server.URL, 1280, 800, false)
+	p.Await(`document.querySelector("p.needs")?.textContent.includes(" of 2")`)
+	p.Await(`document.querySelector("rect.expelled")?.textContent.includes("Isle is expelled")`)
+}
