@@ -56,7 +56,8 @@ func TestLivePageCountsMembersAndShowsLogs(t *testing.T) {
 }
 
 func TestLivePageShowsAChangeOfTheVoters(t *testing.T) {
-	charter := &play(t, "three.yaml", southIsSilent("")).Scenario.Charter
+	const file = "capitals: [north, south, isle]\nscript: [{propose: truce, by: north}]"
+	charter := &play(t, "three.yaml", []byte(file)).Scenario.Charter
 	l, state := NewLive(charter), terms.New(terms.Options{})
 	moves := []terms.Move{{Verb: terms.VerbCharter, Charter: charter}}
 	for _, id := range []string{"north", "south"} {

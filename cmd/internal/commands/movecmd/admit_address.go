@@ -63,9 +63,9 @@ func checkAddresses(ctx context.Context, e *console.Env, s *connect.Session, id,
 }
 
 // warnOfOtherAddress warns if --new-folder names an existing node, whose address overrides that of a flag.
-func warnOfOtherAddress(e *console.Env, c *cli.Context, flag string, kept host.Endpoint) {
+func warnOfOtherAddress(e *console.Env, c *cli.Context, folder, flag string, kept host.Endpoint) {
 	if given := c.String(flag); !sameAddress(given, kept.Address()) && given != kept.Listen {
-		e.WarnIgnored(c, "because "+c.String("new-folder")+" already has a node with the address "+kept.Address(), flag)
+		e.WarnIgnored(c, "because "+folder+" already has a node with the address "+kept.Address(), flag)
 	}
 }
 

@@ -75,8 +75,8 @@ func (mm *memberMove) newFolder(ctx context.Context, x *terms.Capital) error {
 	if err != nil {
 		return console.Usagef("%v", err)
 	}
-	warnOfOtherAddress(e, c, "raft", config.Raft)
-	warnOfOtherAddress(e, c, "interface", config.API)
+	warnOfOtherAddress(e, c, folder, "raft", config.Raft)
+	warnOfOtherAddress(e, c, folder, "interface", config.API)
 	x.Key, x.Address = keys.PublicSigningKey(), config.Raft.Address()
 	mark := filepath.Join(folder, startFile)
 	if mm.willStart(config.API) {
