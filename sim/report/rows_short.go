@@ -37,8 +37,10 @@ var shortFates = map[sim.FateKind]string{
 // ShortVerb says what a move does: "consents". Like [Words.Book], it is for Parley's own packages.
 func ShortVerb(m *terms.Move) string {
 	switch {
+	case changesVoters(m) && m.Verb == terms.VerbAdmit:
+		return "agrees to add a voter"
 	case changesVoters(m):
-		return "agrees to change the voters"
+		return "agrees to remove a voter"
 	case m.Verb == terms.VerbObject && m.Step != "":
 		return "says not done"
 	case m.Verb == terms.VerbObject && m.Incident != "":
