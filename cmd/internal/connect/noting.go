@@ -92,7 +92,7 @@ func withoutIdleCrashes(f scenarios.Fault, down []string) *scenarios.Fault {
 
 // NoteLost notes a move that is not known to be recorded.
 func NoteLost(ctx context.Context, e *console.Env, s *Session, m terms.Move, a *api.MoveAnswer) {
-	if NotesFolder(s.Config) == "" {
+	if NotesFolder(s.Config) == "" || s.isOutsider(context.WithoutCancel(ctx)) { // no fault kept that move from counting
 		return
 	}
 	n := BeginNote(ctx, s.Client, cmp.Or(m.Time, s.typedAt))

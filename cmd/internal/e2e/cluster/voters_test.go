@@ -52,9 +52,13 @@ func TestAClusterGrowsAndShrinks(t *testing.T) {
 	m.Want(0, "propose grain --set ports=3 --as kyiv")
 	inOwnProcess(m, 0, "admit", "New York", "--as", "kyiv")
 	m.Want(0, "say hello --as all")
+	harness.WantText(t, inOwnProcess(m, 3, "veto", "grain", "--as", "new-york"), "not a member")
 	m.Want(2, "admit new-yrok --as london", `there is one for "new-york"`)
 	m.Eventually(0, "status", "Open proposal to admit new-york (agreed: kyiv). New plans would need: 4 of 4")
 	harness.WantText(t, inOwnProcess(m, 0, "admit", "New York", "--as", "london,minsk"), "Open plans keep their voters: grain")
+	if out := m.Want(0, "plan grain"); strings.Contains(out, "not recorded") {
+		t.Errorf("the veto of a capital that was no member is told as lost: %s", out)
+	}
 	m.Want(0, "propose truce --set buffer=20 --as all", "New York consents", "yes 4/4")
 	m.Want(1, "consent grain --as new-york", "proposed before its admission")
 	m.Want(0, "consent grain --as london")
@@ -91,6 +95,7 @@ func TestReleasedCommandLinesKeepTheVoters(t *testing.T) {
 	if out := m.Want(0, "expel oslo --as all", "truce v1 is ADOPTED"); strings.Count(out, advice) != 1 {
 		t.Errorf("want the advice once: %s", out)
 	}
+	m.Want(0, "plan truce", "expelled, which cancelled its veto")
 	m.Want(0, "propose grain --set ports=3 --as kyiv,london")
 	wantPlan(m, "grain", terms.Open, 4)
 	m.Eventually(0, "status", "still counted by the voting rule: oslo")
