@@ -99,7 +99,7 @@ func TestACapitalIsExpelledDuringAPartition(t *testing.T) {
 	wantNone(m.Want(0, "plan river", "expelled")+m.Want(0, "plans"), "To retry", "expelled; now expelled")
 	m.Want(0, "heal")
 	m.Want(1, "consent river --as caracas")
-	wantNone(m.Eventually(0, "status", "has been expelled", "does not change the voting rule"), "is expelled:", "waits for Caracas")
+	wantNone(m.Eventually(0, "status", "has been expelled", "still counted by the voting rule"), "is expelled:", "waits for Caracas")
 	m.Want(0, "propose lake --set zone=wide --as lima", "too few capitals")
 	file := filepath.Join(t.TempDir(), "s.yaml")
 	m.Want(0, "record --keep "+file, "outcome matches the cluster's", "Caracas's consent")
