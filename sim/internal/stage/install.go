@@ -47,6 +47,7 @@ func (s *Stage) receiveSnapshot(m *message, r *snapshotRequest) {
 	default:
 		answer = s.install(m, r)
 		step.Head = fmt.Sprintf("%s installs %s's snapshot up to entry %d", name, leader, index)
+		step = step.And("It replaces its state with the snapshot's.")
 		step = withFateOfLog(step, before, r)
 	}
 	_, now := s.look(c)

@@ -51,6 +51,10 @@ var snapshotClaims = []claim{
 		isOfLeader := m.history.leaders[m.is().term] == m.who[1]
 		return isOfLeader && m.was().applied < m.n[0] && m.is().applied == m.n[0] && m.is().snapshot == m.n[0]
 	}},
+	{`It replaces its state with the snapshot's.`, func(m *moment) bool {
+		hasState := reflect.DeepEqual(m.frame.Snapshots[m.subject].Holds, m.frame.Nodes[m.subject].Holds)
+		return hasState && m.was().applied < m.is().snapshot && m.is().applied == m.is().snapshot
+	}},
 	{`It discards its whole log, which has no entry # from term #.`, func(m *moment) bool {
 		return m.is().isEmpty() && m.was().termAt(m.n[0]) != m.n[1] && m.is().snapshotTerm == m.n[1]
 	}},
