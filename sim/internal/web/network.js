@@ -24,7 +24,7 @@ export class Network {
     });
     this.lines = s("g");
     this.message = s("g");
-    this.marks = []; // the boxes of what is drawn above the messages
+    this.marks = []; // further boxes that a label must avoid
     this.nodes = run.capitals.map((c, i) => this.makeNode(c, i));
     this.svg = s("svg", { "aria-hidden": "true", focusable: "false" }, this.lines, this.nodes.map((x) => x.g), this.message);
     this.words = h("p");

@@ -401,3 +401,29 @@ func TestTheCrossOfACutLiesOnlyOnItsLink(t *testing.T) {
 		}
 	}
 }
+
+func TestLabelsHideNoMessageInFlight(t *testing.T) {
+	p := openStage(t, 1440, 1000)
+	const hiddenAtAnyStep = `(async () => {
+		await visit(() => location.hash = "stage=%s");
+		const hidden = [];
+		let seen = 0;
+		for (let step = parley.stage.at; step > 0; step--) {
+			const label = document.querySelector(".stage .message rect");
+			for (const head of label ? document.querySelectorAll(".stage .flying path") : []) {
+				const [a, b] = [label.getBoundingClientRect(), head.getBoundingClientRect()];
+				const overlaps = a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+				const isBelow = head.compareDocumentPosition(label) & Node.DOCUMENT_POSITION_FOLLOWING;
+				if (overlaps && isBelow) hidden.push("step " + step + " hides " + head.parentNode.ariaLabel);
+				seen++;
+			}
+			await button("Back");
+		}
+		return seen ? hidden.join("\n") : "no step has both a label and a message in flight";
+	})()`
+	for _, link := range []string{"free.25.c2e0n4y0n2e0z0n2s2n11", "parted.20.n20", "free7.40.i2v0n20z0r2w300n30"} {
+		if got := browser.Eval[string](p, fmt.Sprintf(hiddenAtAnyStep, link)); got != "" {
+			t.Errorf("%s: %s", link, got)
+		}
+	}
+}
