@@ -27,6 +27,7 @@ func watch(ctx context.Context, e *console.Env, c *host.Conference, running capi
 		return config.Crashed() || connect.PIDOf(c.Configs, config.Capital) != 0
 	}
 	for !c.Gone() {
+		addStartedNodes(client, c.Folder)
 		for _, x := range client.Machines(ctx, client.Peers) {
 			state := x.State
 			if why, _, _ := strings.Cut(running.ExitReason(x.ID), "\n"); why != "" && !x.Answered() {
@@ -55,6 +56,17 @@ func watch(ctx context.Context, e *console.Env, c *host.Conference, running capi
 		}
 	}
 	return fmt.Errorf("the nodes exited because %s was deleted, moved or replaced", c.WhatIsGone())
+}
+
+// addStartedNodes tells a client of the running nodes that were added to a cluster's directory since.
+func addStartedNodes(client *host.Client, folder string) {
+	configs, _ := host.Configs(folder) // a directory that is being written is found the next time
+	for _, x := range configs {
+		isKnown := slices.ContainsFunc(client.Peers, func(p host.Peer) bool { return p.Capital == x.Capital })
+		if !isKnown && connect.PIDOf(configs, x.Capital) != 0 {
+			_, _ = client.AddPeer(x.Capital, "https://"+x.API.Address()) // it may have an expelled node's port
+		}
+	}
 }
 
 // awaitUnlocked returns when no other process holds the lock of a cluster's directory, or ctx ends.

@@ -154,3 +154,21 @@ func TestOutputsCountTheVotersOfTheProposal(t *testing.T) {
 		})
 	}
 }
+
+func TestUpWatchesAndStopsAnAdmittedNode(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	m := harness.LocalCluster{T: t, Folder: filepath.Join(t.TempDir(), "talks")}
+	t.Cleanup(func() { _ = harness.ParleyCommand(t, ".", "down", "--data", m.Folder).Run() })
+	up := harness.StartParley(t, "up", "a", "b", "c", "--rule", "majority", "--veto", "c", "--data", m.Folder)
+	up.WaitFor(": leader")
+	m.Want(0, "expel c --as all")
+	_, carried, _ := strings.Cut(inOwnProcess(m, 0, "admit", "rome", "--as", "all"), "is admitted")
+	if !strings.Contains(carried, "New plans need") || strings.Contains(carried, "veto") {
+		t.Errorf("want the new rule, without the veto of an expelled capital: %s", carried)
+	}
+	up.WaitFor("\nrome: ")
+	up.Interrupt()
+	up.WaitForExit(0)
+	m.Want(3, "status")
+}
