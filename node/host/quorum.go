@@ -188,10 +188,10 @@ func (n *Network) CutOff(id string) bool {
 	if known := n.machines[id].Leader; slices.Contains(n.Down, known) { // it may follow a leader that only the client cannot reach
 		return false
 	}
-	return len(n.Unreachable(id)) > 0 && n.HasEnoughVoters() && !n.ReachesQuorum(id)
+	return len(n.Unreachable(id)) > 0 && n.hasEnoughVoters() && !n.ReachesQuorum(id)
 }
 
-// HasEnoughVoters reports whether there would be a quorum if all links worked.
-func (n *Network) HasEnoughVoters() bool {
+// hasEnoughVoters reports whether there would be a quorum if all links worked.
+func (n *Network) hasEnoughVoters() bool {
 	return HasQuorumWithout(n.Voters, slices.Concat(without(n.Voters, n.Running...), n.Hindered()))
 }
