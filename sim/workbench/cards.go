@@ -36,6 +36,8 @@ func (c *Conference) card(p *account.Plan, a account.Answer) Party {
 		card.Word = "left the talks"
 	case a.Away == account.Expelled:
 		card.Word = "expelled"
+	case a.Ended != nil && a.Ended.By == terms.VerbExpel:
+		card.Word = "vote cancelled by its expulsion"
 	case a.HeldBack != nil:
 		card.Word, card.Symbol = "holds back consent", Unsure
 	case a.Stage == "":

@@ -188,7 +188,7 @@ func (c *Conference) blockers(p *account.Plan) string {
 	switch yes := len(account.Who(asked, kind(account.Consented))); {
 	case !isOpen:
 		return "The voting rule was not met."
-	case !slices.ContainsFunc(p.Answers, func(a account.Answer) bool { return a.IsMove() || a.Fault != nil }):
+	case !slices.ContainsFunc(p.Answers, func(a account.Answer) bool { return a.IsMove() || a.Fault != nil || a.Ended != nil }):
 		return "No votes have been recorded yet."
 	default:
 		return fmt.Sprintf("%d of %d %s consented.", yes, len(asked), standing.Plural(yes, "has", "have"))

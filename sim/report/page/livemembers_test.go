@@ -1,6 +1,7 @@
 package page
 
 import (
+	"fmt"
 	"net/http/httptest"
 	"strings"
 	"testing"
@@ -79,4 +80,24 @@ func TestLivePageShowsAChangeOfTheVoters(t *testing.T) {
 	p := browser.Open(t, server.URL, 1280, 800, false)
 	p.Await(`document.querySelector("p.needs")?.textContent.includes(" of 2")`)
 	p.Await(`document.querySelector("rect.expelled")?.textContent.includes("Isle is expelled")`)
+}
+
+func TestLivePageKnowsAVoteThatAnExpulsionCancelled(t *testing.T) {
+	const file = "capitals: [north, south]\nscript: [{propose: truce, by: north}]"
+	run := play(t, "two.yaml", []byte(file))
+	charter := &run.Scenario.Charter
+	l, state := NewLive(charter), terms.New(terms.Options{})
+	for i, m := range []terms.Move{
+		{Verb: terms.VerbCharter, Charter: charter},
+		{Verb: terms.VerbPropose, Plan: "truce", Draft: &run.Scenario.Plans[0].Draft, Capital: "north", Number: 1},
+		{Verb: terms.VerbExpel, Against: "north", Capital: "south", Number: 1},
+		{Verb: terms.VerbAdmit, Admit: charter.Capital("north"), Capital: "south", Number: 2},
+	} {
+		m.Time = charter.Start
+		l.Move(&terms.Entry{Index: uint64(i + 1), Move: m, Result: state.Apply(&m)})
+	}
+	told := fmt.Sprintf("%+v", l.parts[len(l.parts)-1])
+	if !strings.Contains(told, "vote cancelled by its expulsion") || strings.Contains(told, "No votes have been") {
+		t.Errorf("want that North's consent was cancelled: %s", told)
+	}
 }
