@@ -109,7 +109,8 @@ func kill(pid int) error {
 
 // Restart starts a capital on this machine that is down, and returns when it is ready.
 func (c *Conference) Restart(ctx context.Context, config *Config, s StartOptions) error {
-	if c.inMemory() {
+	isFounder := c.Charter == nil || c.Charter.Capital(config.Capital) != nil
+	if isFounder && c.inMemory() { // a capital that was admitted later always has a process of its own
 		if err := removeIfThere(config.path(crashedFile)); err != nil {
 			return err
 		}

@@ -88,9 +88,7 @@ func (mm *memberMove) newFolder(ctx context.Context, x *terms.Capital) error {
 
 // willStart reports whether Parley starts the new node itself: only where parley restart could.
 func (mm *memberMove) willStart(address host.Endpoint) bool {
-	_, err := os.Stat(mm.s.Config.DataFolder())
-	hasProcesses := err == nil // the nodes of parley up --dev have no data on disk
-	return mm.isShort() && mm.s.Config.Chaos && hasProcesses && host.IsLoopback(address.Address())
+	return mm.isShort() && mm.s.Config.Chaos && host.IsLoopback(address.Address())
 }
 
 // removeUnusedFolder removes the directory that was made for a move, if that move certainly has no effect.

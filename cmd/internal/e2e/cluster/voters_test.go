@@ -127,6 +127,8 @@ func TestOnlyAShortAdmissionStartsItsNode(t *testing.T) {
 	if harness.IsFile(filepath.Join(folder, host.LogFile)) {
 		t.Error("an admission with --new-folder has started the node")
 	}
+	m.Want(0, "admit bern --as kyiv")
+	harness.WantText(t, inOwnProcess(m, 0, "up", "--detach"), "5 capitals", "bern not admitted")
 }
 
 // TestOutputsCountTheVotersOfTheProposal changes the members at random, and proposes a plan after each change.
@@ -158,9 +160,15 @@ func TestOutputsCountTheVotersOfTheProposal(t *testing.T) {
 func TestUpWatchesAndStopsAnAdmittedNode(t *testing.T) {
 	skipIfShort(t)
 	t.Parallel()
+	for _, flag := range []string{"--dev", "--dev=false"} {
+		t.Run(flag, func(t *testing.T) { admitWhileUpWatches(t, flag) })
+	}
+}
+
+func admitWhileUpWatches(t *testing.T, flag string) {
 	m := harness.LocalCluster{T: t, Folder: filepath.Join(t.TempDir(), "talks")}
 	t.Cleanup(func() { _ = harness.ParleyCommand(t, ".", "down", "--data", m.Folder).Run() })
-	up := harness.StartParley(t, "up", "a", "b", "c", "--rule", "majority", "--veto", "c", "--data", m.Folder)
+	up := harness.StartParley(t, "up", "a", "b", "c", "--rule", "majority", "--veto", "c", "--data", m.Folder, flag)
 	up.WaitFor(": leader")
 	m.Want(0, "expel c --as all")
 	_, carried, _ := strings.Cut(inOwnProcess(m, 0, "admit", "rome", "--as", "all"), "is admitted")
@@ -170,5 +178,5 @@ func TestUpWatchesAndStopsAnAdmittedNode(t *testing.T) {
 	up.WaitFor("\nrome: ")
 	up.Interrupt()
 	up.WaitForExit(0)
-	m.Want(3, "status")
+	m.Want(3, "status --as rome")
 }
