@@ -86,18 +86,18 @@ type Host struct {
 
 // Start runs a capital: it opens the data folder and the ports, and starts the node and the
 // interface for people and programs. It does not wait for a leader. End the capital with Close.
-func Start(ctx context.Context, c *Config, o Options) (h *Host, err error) {
+func Start(ctx context.Context, c *Config, o Options) (started *Host, err error) {
 	if o.Logger == nil {
 		o.Logger = zap.NewNop()
 	}
-	h = &Host{config: c, options: o, log: o.Logger.With(zap.String("capital", c.Capital)), failed: make(chan error, 4)}
+	h := &Host{config: c, options: o, log: o.Logger.With(zap.String("capital", c.Capital)), failed: make(chan error, 4)}
 	h.sparseLog = hlog.OncePerMinute(h.log)
 	h.ctx, h.stop = context.WithCancel(context.Background())
 	h.updatePeers(nil)
 	defer func() {
 		if err != nil {
 			err = errors.Join(fmt.Errorf("%s: %w", c.Capital, err), h.Close(context.Background()))
-			h = nil
+			started = nil // h stays valid, because a dial that outlasts Close still reads it
 		}
 	}()
 	if err := h.markHome(); err != nil {
