@@ -85,6 +85,35 @@ func TestAPartysVersion(t *testing.T) {
 	check(t, "the warning", fmt.Sprint(b.Notes), "“a” is in force. With all policies, it would be vetoed.")
 }
 
+func TestACapitalThatConsentsIsNoAuthor(t *testing.T) {
+	for _, working := range []string{"false", "true"} {
+		s := parse(t, "capitals: [north, south, isle]\n"+
+			"plans: {truce: {working: "+working+", terms: {zone: 10 km (fallback 1717)}}}\n"+
+			"script: [{propose: truce, by: [north, south]}]\n")
+		check(t, "the author's copy", markdown(t, s, Options{Reader: "north"}), "1717")
+		check(t, "South's copy", markdown(t, s, Options{Reader: "south"}), "!1717")
+	}
+}
+
+func TestAWithheldTextIsNoOtherOutcome(t *testing.T) {
+	for _, plan := range []string{
+		"terms: {watch: un, zone: 10 km (fallback 17)}",
+		"terms: {watch: un, fallback: 17 km}",
+		"terms: {watch: un}, title: Fallback plan",
+	} {
+		for isle, want := range map[string]string{"": "!differs", "policy: {red_lines: [{watch: un}]}": "it would be vetoed"} {
+			s := parse(t, "capitals: {north: {}, south: {}, isle: {"+isle+"}}\n"+
+				"procedure: {rule: {yes: 2, no_objection_from: isle}, decides: at-close, window: 5d}\n"+
+				"plans: {truce: {"+plan+"}}\nscript: [{propose: truce, by: north}, {consent: truce, by: south}]\n")
+			b, err := Write(t.Context(), s, Options{Reader: "south"})
+			if err != nil {
+				t.Fatal(err)
+			}
+			check(t, plan, fmt.Sprint(b.Notes), want)
+		}
+	}
+}
+
 func TestAMovedBoundIsOneLine(t *testing.T) {
 	old := talksOf(apart, "unanimous", twoPapers)
 	changes, err := Since(t.Context(), parse(t, old), parse(t, strings.Replace(old, `"> 40"`, `">= 65"`, 1)))

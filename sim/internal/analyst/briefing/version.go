@@ -35,10 +35,14 @@ func writeVersion(ctx context.Context, s *scenarios.Scenario, o Options) (*Brief
 	if err != nil {
 		return nil, err
 	}
+	unredacted, _, err := playUnredacted(ctx, s, o.Simulated)
+	if err != nil {
+		return nil, err
+	}
 	unread := whole.unreadNotes(o.Reader, t.book.File.Charter.Terms)
 	list := outgoing(s, versions[len(versions)-1])
 	b, roleRule := &Briefing{Texts: list.Texts, Rows: list.Rows, Words: list.Words}, ""
-	b.Notes = slices.Concat(list.Notes, t.warnings(whole), t.staleWarnings(), unread)
+	b.Notes = slices.Concat(list.Notes, t.warnings(unredacted, whole), t.staleWarnings(), unread)
 	caveats := append(withoutFaults(s), t.caveat(s, "")...)
 	if isForClass(s) {
 		caveats = t.caveat(s, "") // a role sheet has nothing of the script
@@ -109,14 +113,19 @@ func (t *Talks) passed() Answer {
 }
 
 // warnings tells the sender of a party's version where the run with all policies ends otherwise.
-// The version itself must not depend on that. The warning begins with "Mind the outcome": the copy counts
-// only the scripted moves, so the mediator's briefing can reach a different result.
-func (t *Talks) warnings(whole *Talks) (all []string) {
-	for _, p := range t.papers {
-		here, there := viewIn(t.book, p.plan.ID), viewIn(whole.book, p.plan.ID)
+// The version itself must not depend on that. It compares the version's run before redaction, because a
+// placeholder for a value or for a plan's id is no other outcome.
+func (t *Talks) warnings(unredacted *report.Run, whole *Talks) (all []string) {
+	book := bookFor(unredacted, false)
+	for _, p := range whole.papers {
+		here, there := viewIn(book, p.plan.ID), viewIn(whole.book, p.plan.ID)
+		isInCopy := here.Version > 0 || t.s.Plan(p.plan.ID) != nil
+		if !isInCopy || p.plan.Working || p.from != nil {
+			continue
+		}
 		told := here.Outcome != terms.Open && here.Outcome != terms.Lapsed || there.Agreement != nil
 		if told && !sameEnding(&here, &there) {
-			all = append(all, "Note that the outcome differs: in this copy, "+t.named(p)+" "+fate(&here,
+			all = append(all, "Note that the outcome differs: in this copy, "+whole.named(p)+" "+fate(&here,
 				false)+". With all policies, it "+fate(&there, true)+".")
 		}
 	}

@@ -22,7 +22,7 @@ func unreadOf(s *scenarios.Scenario, paper *scenarios.Plan, term string) (all []
 			continue
 		}
 		hasItsTitle := u.Heading == paper.Draft.Title || strings.HasPrefix(u.Heading, paper.Draft.Title+" (")
-		if u.Party == "" && hasItsTitle || u.Heading == OfPosition && proposes(s, u.Party, paper) {
+		if u.Party == "" && hasItsTitle || u.Heading == OfPosition && sponsors(s, u.Party, paper) {
 			all = append(all, u)
 		}
 	}
@@ -33,7 +33,7 @@ func unreadOf(s *scenarios.Scenario, paper *scenarios.Plan, term string) (all []
 // another text, the words can be of that one.
 func isUnread(s *scenarios.Scenario, paper *scenarios.Plan, term string) bool {
 	isOnlyIts := func(u scenarios.Unread) bool {
-		isOther := func(p scenarios.Plan) bool { return p.ID != paper.ID && proposes(s, u.Party, &p) }
+		isOther := func(p scenarios.Plan) bool { return p.ID != paper.ID && sponsors(s, u.Party, &p) }
 		return !slices.ContainsFunc(s.Plans, isOther)
 	}
 	return settingOf(paper, term) == nil && slices.ContainsFunc(unreadOf(s, paper, term), isOnlyIts)
@@ -47,7 +47,7 @@ func isInDoubt(s *scenarios.Scenario, paper *scenarios.Plan, x *terms.Term) bool
 	}
 	cells := each(unreadOf(s, paper, x.ID), func(u scenarios.Unread) string { return u.Words })
 	for _, p := range s.Parties {
-		if p.Written[x.ID] != nil && proposes(s, p.Capital, paper) {
+		if p.Written[x.ID] != nil && sponsors(s, p.Capital, paper) {
 			cells = append(cells, p.Written[x.ID]...)
 		}
 	}

@@ -16,7 +16,7 @@ const OwnNotes = "It shows this party’s assumed position, as worded in your ow
 func positionOf(s *scenarios.Scenario, capital string) (all []terms.Setting) {
 	for _, step := range s.Script {
 		m := step.Move
-		if m == nil || m.Verb != terms.VerbPropose || m.NoConsent || !slices.Contains(step.By, capital) {
+		if m == nil || m.Verb != terms.VerbPropose || m.NoConsent || !isAuthor(step, capital) {
 			continue
 		}
 		if p := s.Plan(m.Plan); p != nil && p.Working && HasVote(&s.Charter, &p.Draft, capital) {

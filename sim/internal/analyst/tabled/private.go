@@ -135,7 +135,7 @@ func PrivateHeading(s *scenarios.Scenario, plan *scenarios.Plan) (culprit string
 		culprit = plan.Draft.Title
 	}
 	for _, c := range s.Charter.Capitals {
-		if (remarks.Are(c.Name) || remarks.NamesLimit(c.Name)) && proposes(s, c.ID, plan) {
+		if (remarks.Are(c.Name) || remarks.NamesLimit(c.Name)) && sponsors(s, c.ID, plan) {
 			culprit = c.Name
 		}
 	}
@@ -209,7 +209,21 @@ func settingOf(p *scenarios.Plan, term string) *terms.Setting {
 	return nil
 }
 
+// isAuthor reports whether a capital makes the proposal of a step. The capitals after the first only consent.
+func isAuthor(proposal scenarios.Step, capital string) bool {
+	return len(proposal.By) > 0 && proposal.By[0] == capital
+}
+
+// proposes reports whether a capital is an author of a plan, and so may read the remarks in it.
 func proposes(s *scenarios.Scenario, capital string, p *scenarios.Plan) bool {
+	return slices.ContainsFunc(s.Script, func(x scenarios.Step) bool {
+		return x.Move != nil && x.Move.Verb == terms.VerbPropose && x.Move.Plan == p.ID && isAuthor(x, capital)
+	})
+}
+
+// sponsors reports whether the proposal of a plan lists a capital, whose cells the plan may then contain.
+// That can be a reason to withhold a text, but never to disclose one.
+func sponsors(s *scenarios.Scenario, capital string, p *scenarios.Plan) bool {
 	return slices.ContainsFunc(s.Script, func(x scenarios.Step) bool {
 		return x.Move != nil && x.Move.Verb == terms.VerbPropose && x.Move.Plan == p.ID && slices.Contains(x.By, capital)
 	})
