@@ -131,7 +131,8 @@ func TestSheetChangesItsScenario(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	mustHave(t, "the file", got, `{observers: harbour, patrols: ">= 4"}`, "# open ports need somebody who watches", "lasts: length", "[90d, 180d, 400d, 360d]", "grain: 19", "{ports: grain}", "{length: 180d}", "propose: second, by: north", "harbour, isle]")
+	mustHave(t, "the file", got, `{observers: harbour, patrols: ">= 4"}`, "# open ports need somebody who watches", "lasts: length", "[90d, 180d, 400d, 360d]", "grain: 19", "{ports: grain}", "{length: 180d}", "harbour, isle]")
+	wantParts(t, "a plan without an author", got, "!propose: second")
 	if a := policy.Assess(s, "south", s.Plans[0].Draft.Terms); a.WalkAway.String() != "54" || len(a.Needs) != 1 || s.Parties[0].WalkAway != nil || len(policy.Assess(s, "isle", s.Plan("second").Draft.Terms).RedLines) != 1 {
 		t.Errorf("South: %+v\n%s", a, got)
 	}

@@ -1,7 +1,6 @@
 package workbench
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"reflect"
@@ -38,10 +37,11 @@ func importInto(ctx context.Context, g *grid.Grid, o ImportOptions) *importing {
 			before.Unread = x.sheet.UnreadBeyond(q.s.Unread)
 			kept := text.Join(briefing.BeyondSheet(&before, positions.Of(q.s, nil)), "and")
 			x.text, x.assumed = m.text, []string{"Kept from the existing scenario: " + kept + "."}
+			x.warnings = m.warnings
 		}
 		if x.err == nil && x.text != o.Into {
 			x.assumed = append(x.assumed, keptHeading(x.sheet, after)...)
-			x.warnings = addedVoters(old, x.sheet, o.Same)
+			x.warnings = append(x.warnings, addedVoters(old, x.sheet, o.Same)...)
 			x.changes, x.err = changes(ctx, q.s, after)
 		}
 	}
@@ -77,6 +77,7 @@ type merger struct {
 	old, now *positions.Sheet
 	was      map[*positions.Article]*positions.Article // for each article of now that old has, too
 	edits    []scenarios.Edit                          // not made yet
+	warnings []string
 }
 
 func (m *merger) merge() (*scenarios.Scenario, error) {
@@ -201,7 +202,7 @@ func (m *merger) drafts() {
 				keys += ", working: true"
 			}
 			m.set("{"+keys+"}", "plans", d.ID)
-			m.later(fmt.Sprintf("{at: 0h, propose: %s, by: %s}", d.ID, cmp.Or(d.By, &positions.Party{ID: proposerOf(m.s)}).ID), "script", "999999")
+			m.propose(d)
 		}
 		if old.ID != "" && positions.Renamed(old.Title, d.Title) {
 			m.later(scenarios.WriteText(d.Title), "plans", d.ID, "title")
@@ -214,26 +215,52 @@ func (m *merger) drafts() {
 	}
 }
 
+// propose adds the proposal of a draft to the script. If it has no proposer, it says how to add one.
+func (m *merger) propose(d *positions.Draft) {
+	const step = "{at: 0h, propose: %s, by: %s}"
+	if by := m.proposerOf(d); by != "" {
+		m.later(fmt.Sprintf(step, d.ID, by), "script", "999999")
+		return
+	}
+	m.warnings = append(m.warnings, fmt.Sprintf("Nobody proposes %s, because %s. To propose it, %s, or add "+step+" to the script.",
+		text.Quoted(d.Title), noProposer, nameProposer, d.ID, "CAPITAL"))
+}
+
+const (
+	noProposer   = "the scenario has no neutral mediator who may propose it"
+	nameProposer = "label its column “(by PARTY)” and import the sheet again"
+)
+
 // author writes who has tabled a draft, if its heading says so.
 func (m *merger) author(d, old *positions.Draft) {
 	tabled, untabled := d.Changes(old)
+	step, by := positions.Proposal(m.s, d.ID), m.proposerOf(d)
+	hasStandIn := step >= 0 && m.s.Script[step].Move.NoConsent // see neutralProposer
+	needsMediator := old.By != nil && (tabled || untabled) || hasStandIn && tabled
+	switch {
+	case step < 0:
+		if tabled || d.By != nil {
+			m.propose(d)
+		}
+	case d.By == nil && !needsMediator:
+	case by != "":
+		if !slices.Equal(m.s.Script[step].By, []string{by}) {
+			m.later(by, "script", strconv.Itoa(step), "by")
+		}
+		if hasStandIn && old.Working {
+			m.later("", "script", strconv.Itoa(step), "consents")
+		}
+	case untabled: // other steps can depend on the proposal, so it stays, but as no party's position
+		m.later("false", "script", strconv.Itoa(step), "consents")
+	default:
+		m.warnings = append(m.warnings, fmt.Sprintf("%s stays private, because %s. To propose it, %s.",
+			text.Quoted(d.Title), noProposer, nameProposer))
+		return
+	}
 	if tabled {
 		m.later("", "plans", d.ID, "working")
 	} else if untabled {
 		m.later("true", "plans", d.ID, "working")
-	}
-	by := ""
-	if d.By != nil {
-		by = d.By.ID
-	} else if old.By != nil && (tabled || untabled) { // it is no longer that party's
-		by = proposerOf(m.s)
-	}
-	step := positions.Proposal(m.s, d.ID)
-	switch {
-	case step < 0 && tabled:
-		m.later(fmt.Sprintf("{at: 0h, propose: %s, by: %s}", d.ID, cmp.Or(by, proposerOf(m.s))), "script", "999999")
-	case step >= 0 && by != "" && !slices.Equal(m.s.Script[step].By, []string{by}):
-		m.later(by, "script", strconv.Itoa(step), "by")
 	}
 }
 
@@ -286,34 +313,68 @@ func (m *merger) leaveOut(plan string, ids []string) {
 	m.later("["+strings.Join(ids, ", ")+"]", "plans", plan, "without")
 }
 
-// proposerOf returns the capital that proposes a draft without an author: the mediator who makes a
-// proposal, or else whoever makes the first, or can make it.
-func proposerOf(s *scenarios.Scenario) string {
-	var all []string
-	for _, step := range s.Script {
-		if step.Move != nil && step.Move.Verb == terms.VerbPropose {
-			all = append(all, step.By[0])
+// proposerOf returns the author that the sheet gives a draft, or else a neutral mediator who may propose it,
+// or else "". Of several mediators, it prefers one who already makes a proposal.
+func (m *merger) proposerOf(d *positions.Draft) string {
+	if d.By != nil {
+		return d.By.ID
+	}
+	procedure := m.procedure
+	if plan := m.s.Plan(d.ID); plan != nil {
+		procedure = m.s.Charter.Procedure(plan.Draft.Procedure)
+	}
+	mediators := slices.DeleteFunc(m.neutralMediators(procedure), func(id string) bool {
+		return len(procedure.Proposers) > 0 && !slices.Contains(procedure.Proposers, id)
+	})
+	if len(mediators) == 0 {
+		return ""
+	}
+	for _, step := range m.s.Script {
+		if step.Move != nil && step.Move.Verb == terms.VerbPropose && slices.Contains(mediators, step.By[0]) {
+			return step.By[0]
 		}
 	}
-	anyMayPropose := len(s.Charter.Procedures) == 0 || len(s.Charter.Procedures[0].Proposers) == 0
-	if mediators := mediatorsOf(&s.Charter); len(mediators) > 0 && anyMayPropose {
-		all = append(slices.DeleteFunc(all, func(id string) bool { return !slices.Contains(mediators, id) }), mediators...)
-	}
-	return append(all, capitalsThat(&s.Charter, func(id string) bool { return s.Charter.Capital(id).Role != terms.Observer })...)[0]
+	return mediators[0]
 }
 
-// mediatorsOf returns the mediators that are never asked or, if there is none, all mediators. The role
-// alone does not tell them from the parties, since a capital without a role is a mediator, too.
-func mediatorsOf(c *terms.Charter) []string {
-	all := capitalsThat(c, func(id string) bool { return c.Capital(id).Role == terms.Mediator })
-	unasked := slices.Clone(all)
-	for _, p := range c.Procedures {
-		for _, stage := range p.Stages {
-			unasked = slices.DeleteFunc(unasked, func(id string) bool { return slices.Contains(stage.Members, id) })
+// neutralMediators returns the mediators without a vote. The role alone does not tell them from the parties, since a
+// capital without a role is a mediator, too. If all vote, it returns the only one that the file calls a mediator,
+// unless that one has a position, which its consent as the proposer would overrule.
+func (m *merger) neutralMediators(procedure *terms.Procedure) []string {
+	c := &m.s.Charter
+	var unasked, declared []string
+	for _, capital := range c.Capitals {
+		if capital.Role != terms.Mediator {
+			continue
+		}
+		isMember := func(x terms.Stage) bool { return slices.Contains(x.Members, capital.ID) }
+		asks := func(p terms.Procedure) bool { return len(p.Stages) == 0 || slices.ContainsFunc(p.Stages, isMember) }
+		isReserved := func(x terms.Term) bool { return slices.Contains(x.ReservedTo, capital.ID) }
+		votes := asks(*procedure) || slices.ContainsFunc(c.Terms, isReserved)
+		isDeclared := capital.ID == "mediator" || m.has("capitals", capital.ID, "role")
+		if !votes && (isDeclared || !slices.ContainsFunc(c.Procedures, asks)) {
+			unasked = append(unasked, capital.ID)
+		}
+		if isDeclared {
+			declared = append(declared, capital.ID)
 		}
 	}
-	if len(unasked) > 0 {
-		return unasked
+	if unasked == nil && len(declared) == 1 && !m.hasPosition(declared[0]) {
+		return declared
 	}
-	return all
+	return unasked
+}
+
+// hasPosition reports whether a capital has a policy or points in the scenario, or a marked cell in the sheet.
+func (m *merger) hasPosition(id string) bool {
+	isMarked := func(c positions.Cell) bool { return c.IsLimit() || c.Accepts || c.Scored }
+	if p := m.now.Party(id); p != nil {
+		for _, cells := range p.Cells {
+			if slices.ContainsFunc(cells, isMarked) {
+				return true
+			}
+		}
+	}
+	party := feasible.PartyOf(m.s, id)
+	return party.Policy != nil || len(party.Scores) > 0
 }

@@ -167,6 +167,39 @@ func TestANewDraftIsNoPartysPaper(t *testing.T) {
 	}
 }
 
+func TestASheetInventsNoProposer(t *testing.T) {
+	const (
+		parties = "format: 2\nterms: {zone: {choice: [narrow, wide]}}\ncapitals:\n" +
+			"  north: {policy: {red_lines: [{zone: wide}]}}\n  south: {policy: {needs: [{zone: wide}]}}\n"
+		isle = "  isle: {role: mediator}\n"
+		vote = "procedure: {rule: unanimous, members: [north, south], window: 5d"
+		idea = "plans:\n  idea: {title: Idea, terms: {zone: wide}"
+		step = "script:\n  - {at: 0h, propose: idea, by: south"
+	)
+	nobody := []string{"Nobody proposes “Idea”", "propose: idea, by: CAPITAL", "!script:"}
+	for _, c := range []struct {
+		rest, label string
+		want        []string
+	}{
+		{"", "(by the mediator)", nobody},
+		{"", "(private)", nobody},
+		{vote + "}\n", "", nobody},
+		{isle + vote + ", proposers: [south]}\n", "", nobody},
+		{"  isle: {role: mediator, policy: {red_lines: [{zone: wide}]}}\n", "", nobody},
+		{idea + ", working: true}\n", "(by the mediator)", nobody},
+		{isle, "(by the mediator)", []string{"by: isle"}},
+		{isle + vote + ", proposers: [north, isle]}\n", "", []string{"by: isle"}},
+		{idea + "}\n", "(by South)", []string{"by: south"}},
+		{idea + "}\n" + step + "}\n", "(private)", []string{"working: true", "by: south, consents: false"}},
+		{idea + ", working: true}\n" + step + "}\n", "(by the mediator)", []string{"working: true", "stays private"}},
+		{idea + ", working: true}\n" + step + ", consents: false}\n", "(by South)", []string{"!working:", "!consents:"}},
+	} {
+		sheet := "Term,Value,Idea " + c.label + ",North,South\nzone,narrow,,,\n,wide,x,refuses,needs\n"
+		got := importAll(t, "s.csv", sheet, workbench.ImportOptions{Into: parties + c.rest})
+		wantParts(t, c.rest+c.label, got, c.want...)
+	}
+}
+
 func TestAPartialSheetThatAddsAVoterWarns(t *testing.T) {
 	read := func(sheet string, o workbench.ImportOptions) *workbench.Imported {
 		x, err := workbench.ImportFile(t.Context(), "s.csv", []byte(sheet), o)
