@@ -1,6 +1,7 @@
 package tabled
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -42,24 +43,27 @@ func (all *Texts) Add(what, words string) {
 }
 
 // FreeText lists the free text of a finished version and of its moves, besides the articles and values.
+// Anything without a title or a name goes out under its id, so that is listed instead.
 func FreeText(version *scenarios.Scenario, reader string, moves []terms.Move) (all Texts) {
 	all.Add("Title", version.Title)
 	all.Add("As of", version.AsOf)
 	for _, c := range version.Charter.Capitals {
-		if !strings.EqualFold(c.Name, c.ID) {
-			all.Add("Party", c.Name)
-		}
+		all.Add("Party", cmp.Or(c.Name, c.ID))
 	}
 	for _, m := range moves {
 		if m.Admit != nil {
-			all.Add("Party", m.Admit.Name)
+			all.Add("Party", cmp.Or(m.Admit.Name, m.Admit.ID))
 		}
 		if m.Draft != nil {
-			all.Add("Plan", m.Draft.Title)
+			all.Add("Plan", cmp.Or(m.Draft.Title, m.Plan))
 		}
 	}
 	all.Add("Brief", version.Brief)
-	all.Add("Brief", partyOf(version, reader).Brief)
+	own := partyOf(version, reader)
+	all.Add("Brief", own.Brief)
+	for _, x := range version.Charter.Terms {
+		all.Add("Position on "+quoted(x.Name()), strings.Join(own.Written[x.ID], "; "))
+	}
 	for _, c := range version.Charter.Capitals {
 		for _, w := range c.Weights {
 			all.Add("Weight", w.Name)
@@ -78,7 +82,7 @@ func FreeText(version *scenarios.Scenario, reader string, moves []terms.Move) (a
 	for _, m := range moves {
 		if m.Draft != nil {
 			for _, step := range m.Draft.Steps {
-				all.Add("Obligation", step.Title)
+				all.Add("Obligation", cmp.Or(step.Title, step.ID))
 			}
 		}
 		all.Add("Accusation", m.Incident)
