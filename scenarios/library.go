@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"embed"
+	_ "embed"
 	"errors"
 	"fmt"
 	"io"
@@ -11,6 +12,9 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/parley-sim/parley/scenarios/internal/message"
+	"github.com/parley-sim/parley/scenarios/internal/syntax"
 )
 
 //go:embed *.yaml ceasefires/*.yaml raft/*.yaml class/* examples/march-truce.yaml
@@ -86,7 +90,7 @@ func idsIn(folder string) []string {
 	return ids
 }
 
-// Open returns the name and the text of a scenario file, for [Parse]. If there is no file with the
+// Open returns the name and the text of a scenario file, for [parser.Parse]. If there is no file with the
 // given name, Open looks for a scenario of the library, such as "one-month-truce" or
 // "scenarios/one-month-truce.yaml". If there is neither, the error suggests a similar name, or says
 // how to list the library.
@@ -132,14 +136,14 @@ func similar(name string) string {
 	for _, file := range files {
 		known = append(known, strings.TrimSuffix(file, ".yaml"))
 	}
-	near := Nearest(strings.TrimSuffix(filepath.Base(name), ".yaml"), known)
+	near := syntax.Nearest(strings.TrimSuffix(filepath.Base(name), ".yaml"), known)
 	if near == "" || slices.Contains(all, near) {
 		return near
 	}
 	return filepath.Join(folder, near+".yaml")
 }
 
-// readFile reads a file. It reads at most one byte more than MaxSize: that is enough for [Parse] to
+// readFile reads a file. It reads at most one byte more than MaxSize: that is enough for [parser.Parse] to
 // reject the file as too large.
 func readFile(name string) (src []byte, err error) {
 	if info, err := os.Stat(name); err == nil && info.IsDir() {
@@ -150,7 +154,7 @@ func readFile(name string) (src []byte, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
-	return io.ReadAll(io.LimitReader(f, MaxSize+1))
+	return io.ReadAll(io.LimitReader(f, syntax.MaxSize+1))
 }
 
 // Starter is a small scenario to begin one's own with. It has no id, so it can be saved under any name.
@@ -182,3 +186,6 @@ script:
 expect:
   - {plan: truce, outcome: adopted}
 `
+
+// CheatSheet returns one page of plain text with what a first scenario needs.
+func CheatSheet() string { return message.Sheet }

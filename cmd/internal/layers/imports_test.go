@@ -30,7 +30,9 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"node sim sim/report/... sim/lesson sim/trace sim/workbench sim/workbench/internal/... sim/analysis/... sim/internal/... cmd/site/wasm",
 		"node/disk node/wire node/identity node/api node/host", "they run in the browser, which has no disk and no TLS"},
 
-	{"scenarios/internal/... scenarios/lessons", "ours -node/terms -node/textfile -scenarios/internal/lazy", "they do not know what a scenario's keys mean"},
+	{"scenarios/model", "scenarios/internal/syntax scenarios/internal/lint scenarios/internal/parser scenarios/edit", "the model reads no file"},
+	{"scenarios/internal/lazy scenarios/internal/spelling scenarios/internal/yamltree scenarios/lessons",
+		"ours -node/terms -node/textfile -scenarios/internal/lazy", "they do not know what a scenario's keys mean"},
 	{"sim/bubble sim/network sim/report/text sim/report/htmlfile sim/internal/sheet sim/internal/analyst/document sim/internal/grown",
 		"ours -node/textfile", "these know no scenarios"},
 	{"sim/agent", "ours -node/child -node/textfile", "it does not know what a program says"},

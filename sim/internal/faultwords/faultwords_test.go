@@ -10,7 +10,7 @@ import (
 	"github.com/parley-sim/parley/sim/internal/golden"
 )
 
-const scenariosDir = "../../../scenarios"
+const scenariosDir = "../../../scenarios/model"
 
 func TestEveryKindHasWords(t *testing.T) {
 	for _, kind := range every.FaultKind(t, scenariosDir) {

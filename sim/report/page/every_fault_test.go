@@ -24,7 +24,7 @@ import (
 // each in the reference. So a new kind fails here until it has an effect, and all that a user meets knows it.
 func TestEveryKindOfFault(t *testing.T) {
 	reference := readSource(t, "docs/scenarios/faults.md")
-	for _, kind := range every.FaultKind(t, "../../../scenarios") {
+	for _, kind := range every.FaultKind(t, "../../../scenarios/model") {
 		t.Run(string(kind), func(t *testing.T) {
 			name := "step." + string(kind)
 			if !bytes.Contains(scenarios.Schema(), []byte(`"`+name+`": {`)) || !bytes.Contains(scenarios.Schema(), []byte(`"#/$defs/`+name+`"`)) {

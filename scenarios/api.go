@@ -1,0 +1,232 @@
+package scenarios
+
+import (
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/internal/format"
+	"github.com/parley-sim/parley/scenarios/internal/parser"
+	"github.com/parley-sim/parley/scenarios/internal/syntax"
+	"github.com/parley-sim/parley/scenarios/model"
+)
+
+// These types are documented, with their fields and methods, in the packages that define them.
+type (
+	Added       = model.Added
+	Answer      = model.Answer
+	Concession  = model.Concession
+	Dating      = model.Dating
+	Document    = parser.Document
+	DrawKey     = model.DrawKey
+	Edit        = edit.Edit
+	Errors      = model.Errors
+	Expectation = model.Expectation
+	Fault       = model.Fault
+	FaultKind   = model.FaultKind
+	Join        = model.Join
+	Link        = model.Link
+	Machines    = model.Machines
+	News        = model.News
+	Notation    = model.Notation
+	Party       = model.Party
+	Places      = edit.Places
+	Plan        = model.Plan
+	Policy      = model.Policy
+	Position    = model.Position
+	Problem     = model.Problem
+	RaftClaim   = model.RaftClaim
+	Range       = model.Range
+	Requirement = model.Requirement
+	Scenario    = model.Scenario
+	Score       = model.Score
+	Span        = model.Span
+	Step        = model.Step
+	Tally       = model.Tally
+	Unread      = model.Unread
+	Unsure      = model.Unsure
+	Wording     = model.Wording
+	Words       = parser.Words
+	Written     = edit.Written
+)
+
+// These constants are documented in the packages that define them.
+const (
+	AnswerAbstain  = model.AnswerAbstain
+	AnswerConsent  = model.AnswerConsent
+	AnswerObject   = model.AnswerObject
+	AnswerSilence  = model.AnswerSilence
+	AsDate         = model.AsDate
+	AsDay          = model.AsDay
+	AsOffset       = model.AsOffset
+	Dates          = model.Dates
+	DayNumbers     = model.DayNumbers
+	Everyone       = model.Everyone
+	Failed         = model.Failed
+	FaultChair     = model.FaultChair
+	FaultCrash     = model.FaultCrash
+	FaultCut       = model.FaultCut
+	FaultDrop      = model.FaultDrop
+	FaultHeal      = model.FaultHeal
+	FaultHold      = model.FaultHold
+	FaultIsolate   = model.FaultIsolate
+	FaultPartition = model.FaultPartition
+	FaultRelease   = model.FaultRelease
+	FaultRestart   = model.FaultRestart
+	FaultSlow      = model.FaultSlow
+	FaultTimeout   = model.FaultTimeout
+	FaultWipe      = model.FaultWipe
+	Leader         = model.Leader
+	MaxDraftDeals  = model.MaxDraftDeals
+	MaxSize        = syntax.MaxSize
+	RaftPatience   = model.RaftPatience
+	StartDate      = model.StartDate
+)
+
+// CapitalName returns the name of a capital that is given only as a word: "Tel Aviv" for tel-aviv.
+func CapitalName(word string) string { return parser.CapitalName(word) }
+
+// DiffersInSign reports whether a word has the same derived id as a name, but other signs: "Plan C" and "Plan C+".
+// The derived id itself, plan-c, counts as the name, unless the signs are all that it changes, as with c and c+.
+func DiffersInSign(word, name string) bool { return parser.DiffersInSign(word, name) }
+
+// ErrUndeclared marks an error of [Words] that says how the scenario's file can allow a value.
+var ErrUndeclared = parser.ErrUndeclared
+
+// FoldWarnings keeps only the first of the warnings that give the same advice.
+// Its [Problem.String] then names the lines of all of them.
+func FoldWarnings(all []Problem) (folded []Problem) { return model.FoldWarnings(all) }
+
+// IDFrom returns the id that a file gives to a term with this name, or "" if the name has no letter or digit.
+func IDFrom(name string) string { return parser.IDFrom(name) }
+
+// IsDate reports whether a text looks like a date or an instant, and not like a duration. It also
+// returns true for a date that does not exist, such as 2025-02-31.
+func IsDate(t string) bool { return syntax.IsDate(t) }
+
+// Locate finds the position of each part of a scenario file. If the file cannot be read, the result
+// has no positions.
+func Locate(file string, src []byte) *Places { return edit.Locate(file, src) }
+
+// MatchID returns the one id of which a word is a spelling, as in a scenario file: "North" finds
+// "north" if no id matches better. If there is no such id, or more than one, it returns the word.
+func MatchID(word string, ids []string) string { return parser.MatchID(word, ids) }
+
+// MatchKey is the same for a word and for each id that [MatchID] could take it for, but not for one that is
+// derived from a name with punctuation. Use it to index many ids.
+func MatchKey(word string) string { return parser.MatchKey(word) }
+
+// Nearest returns the known word that was most likely meant, or "". A synonym (adopted for passed)
+// comes before a similar spelling. A look-alike with the opposite meaning (veto for vote, bound for
+// unbound) is not suggested.
+func Nearest(written string, known []string) string { return syntax.Nearest(written, known) }
+
+// NewWords returns Words for a negotiation with this charter and these plans. The parameter
+// "reports" has the texts of earlier reports of violations: a capital that confirms a report gives
+// the text of this report.
+func NewWords(charter *terms.Charter, plans []Plan, reports ...string) *Words {
+	return parser.NewWords(charter, plans, reports...)
+}
+
+// NotationOf returns the notation in which a time is meant.
+func NotationOf(written string) Notation { return parser.NotationOf(written) }
+
+// Parse reads a scenario file: src is its text. The error is an [*Errors] with the problems that
+// Parse has found. The scenario's Warnings say what is probably a mistake. The parameter "file" is
+// the name of the file; "-" is standard input.
+func Parse(file string, src []byte) (*Scenario, error) { return parser.Parse(file, src) }
+
+// ParseAgenda reads a file of format 2 that declares no terms, for a conference with an open agenda. The result has only
+// its charter and its plans. A term is words unless a plan computes with it, whatever the parties' limits do with it.
+// For any other file, and for one with a mistake in these parts, the result is nil.
+func ParseAgenda(file string, src []byte) *Scenario { return parser.ParseAgenda(file, src) }
+
+// ParseEarlier is like [Parse], but infers the terms of a file without "format: 2" as releases up to 0.9.0 did.
+func ParseEarlier(file string, src []byte) (*Scenario, error) { return parser.ParseEarlier(file, src) }
+
+// ParseWith is like [Parse], but adds steps to the script, and also returns the text that has them.
+// Each step is written as in a file, on one line. It comes last, except that a fault comes before
+// the moves of its time, so that it hits them. A problem of a step has the parameter "origin" as its
+// file, and the number of the step as its line.
+func ParseWith(file string, src []byte, origin string, steps ...string) (*Scenario, []byte, error) {
+	return edit.ParseWith(file, src, origin, steps...)
+}
+
+// ReadAnswers reads the file in which a student answers the questions of an exercise. The parameter
+// questions has the ids of the questions. Each id must be a key in the file, with one word or text
+// as its value. An empty answer is "". The error is an [*Errors].
+func ReadAnswers(file string, src []byte, questions []string) (map[string]string, error) {
+	return parser.ReadAnswers(file, src, questions)
+}
+
+// ReadDocument reads a YAML text. The error is an [*Errors].
+func ReadDocument(file string, src []byte) (d *Document, err error) {
+	return parser.ReadDocument(file, src)
+}
+
+// ReadDuration reads a duration of scenario time as a file does: "30d", "1d12h", "2 weeks". A month
+// counts as 30 days, and a year as 365. If the text has two meanings, the error names both.
+func ReadDuration(t string) (terms.Duration, error) { return parser.ReadDuration(t) }
+
+// ReadFlag reads true or false, which can also be written yes or no, on or off, 1 or 0.
+func ReadFlag(t string) (bool, error) { return syntax.ReadFlag(t) }
+
+// ReadInstant reads a date, which means 00:00 UTC on this day, or a date with a time, as a file
+// does: "2025-03-01", "1 March 2025", "2025-03-02 15:00". If the text has two meanings, as
+// "02/03/2025" has, the error names both.
+func ReadInstant(t string) (terms.Instant, error) { return parser.ReadInstant(t) }
+
+// ReadInstantIn is like [ReadInstant], but reads a text without an offset in a zone.
+func ReadInstantIn(t string, zone terms.Zone) (terms.Instant, error) {
+	return parser.ReadInstantIn(t, zone)
+}
+
+// ReadLength is like [ReadDuration], but months stay months of the calendar: see [terms.Months].
+func ReadLength(t string) (terms.Duration, error) { return parser.ReadLength(t) }
+
+// ReadNumber reads a number as a scenario file does: "5 000", "2,5", "5k", "12 million". One of the
+// units may follow it. If the text has two meanings, as "1,500" has, the error names both. So it
+// does for "5.000", which only a file reads as 5, with a warning.
+func ReadNumber(t string, units ...string) (terms.Number, error) {
+	return syntax.ReadNumber(t, units...)
+}
+
+// ReadWholeNumber reads a whole number, in the spellings of [ReadNumber]. "010" is ten.
+func ReadWholeNumber(t string) (int64, error) { return syntax.ReadWholeNumber(t) }
+
+// SplitComparison splits a test of a number or a length, such as "≥ 800 000", "max 600k" or "30d or
+// more". If the text is a value alone, op is [terms.OpIn].
+func SplitComparison(t string) (op terms.Op, value string) { return syntax.SplitComparison(t) }
+
+// SplitRange returns the two ends of a range of quantities or of durations: "0..100", "0 to 100",
+// "1-2 days". If the text is no range, both ends are the text.
+func SplitRange(t string, kind terms.Kind) (from, to string, isRange bool, err error) {
+	return syntax.SplitRange(t, kind)
+}
+
+// StepKeys lists the keys that a step of the script with some verb can have, the verb first.
+func StepKeys(verb string) []string { return syntax.StepKeys(verb) }
+
+// TallyOf counts the answers of a vote.
+func TallyOf(t *terms.Tally) *Tally { return parser.TallyOf(t) }
+
+// WithID returns the text of a valid file so that it has its id under any name. No line moves.
+func WithID(src []byte, id string) []byte { return edit.WithID(src, id) }
+
+// WriteNumber writes a number so that it has one meaning in a file: 2.125 as "2.1250".
+func WriteNumber(n terms.Number) string { return format.WriteNumber(n) }
+
+// WriteRule writes a rule in the form of a scenario file, such as "{yes: 5}".
+func WriteRule(r terms.Rule) string { return format.WriteRule(r) }
+
+// WriteTest writes what stands after the name of the term in a test: un, [un, nato], ">= 30d" or
+// {set: true}. A file has no form for [terms.OpNot] with several values, or with a set.
+func WriteTest(t terms.Test) string { return format.WriteTest(t) }
+
+// WriteTests writes a red line or a need: {force: un, troops: ">= 5000"}.
+func WriteTests(all []terms.Test) string { return format.WriteTests(all) }
+
+// WriteText writes an id, a key, an option or a title for a scenario file, in quotes if it would
+// otherwise be read as something else.
+func WriteText(s string) string { return format.WriteText(s) }
+
+// WriteValue writes the value of a term for a scenario file: un, "UN, then NATO", 30d, [london, paris].
+func WriteValue(v terms.Value) string { return format.WriteValue(v) }

@@ -1,0 +1,280 @@
+package edit
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+	"strconv"
+
+	"github.com/parley-sim/parley/scenarios/internal/parser"
+	"github.com/parley-sim/parley/scenarios/internal/syntax"
+	"github.com/parley-sim/parley/scenarios/model"
+)
+
+// An edit of a file that implies something must mean what it means in the long form: a removed proposal does not
+// take its plan along, and a moved step does not move the next one. So the edit is made in the long form first.
+// Then the file keeps as many of its short forms as give the same scenario.
+
+// impliedParts is what a short file leaves out.
+type impliedParts struct {
+	written *Places      // read literally
+	long    *syntax.Node // with all that is implied
+	times   []parser.ImpliedTime
+
+	untimed *parser.LongForm // without times and expectations
+}
+
+// expansion is a set of the implied parts of a file that are written out.
+type expansion uint8
+
+const (
+	ofPlans expansion = 1 << iota
+	ofProcedures
+	ofExpectations
+	ofOtherTimes
+	ofEditedTimes // of the steps that an edit names
+	ofNextTimes   // of the steps below those
+	ofFormat      // comes last, since the other parts decide whether it is implied
+
+	ofEverything = ofFormat<<1 - 1
+)
+
+// readShort returns nil if the file implies nothing. It parses the scenario only if that can add something.
+func (l *Places) readShort() *impliedParts {
+	if !l.root.HasField("capitals") {
+		return nil
+	}
+	f := &impliedParts{written: l.literal(), untimed: parser.LongFormOf(l.root)}
+	if slices.ContainsFunc(l.root.Steps(), func(e syntax.Entry) bool { return parser.IsUntimed(e.Value) }) {
+		f.times = (*l.parsed)().Times
+	}
+	f.long = parser.WithTimes(f.untimed.Root, f.times)
+	f.long = parser.WithLongExpectations(f.long, func(key string) bool { return (*l.parsed)().IsTermName(key) })
+	if f.long == l.root {
+		return nil
+	}
+	return f
+}
+
+func (l *Places) short() *impliedParts {
+	if l == nil || l.implied == nil {
+		return nil
+	}
+	return (*l.implied)()
+}
+
+// Literal returns places that have only what the file writes, and not the times, plans and defaults that it implies.
+// Their edits can thus move other steps. If the file implies nothing, the result is l itself.
+func (l *Places) Literal() *Places {
+	if f := l.short(); f != nil {
+		return f.written
+	}
+	return l
+}
+
+func (l *Places) literal() *Places {
+	written := *l
+	written.implied = nil
+	return &written
+}
+
+// long returns the places of the long form, which can be read but not edited.
+func (l *Places) long() *Places {
+	f := l.short()
+	if f == nil {
+		return l
+	}
+	long := l.literal()
+	long.root = f.long
+	return long
+}
+
+// isOfHeading reports whether an edit leaves all that a file implies as it is. Implied times follow the start.
+func isOfHeading(e Edit) bool {
+	return slices.Contains([]string{"scenario", "title", "about", "seed", "start", "zone"}, e.Path[0])
+}
+
+// editedKeepingMeaning is [Places.Edited] for places that are not literal.
+func (l *Places) editedKeepingMeaning(edits []Edit) (string, error) {
+	if f := l.short(); f != nil {
+		return f.edited(edits)
+	}
+	text, err := l.literal().Edited(edits...)
+	if err != nil || !l.canSeemNew(edits) {
+		return text, err
+	}
+	now := Locate("", []byte(text))
+	if now.root == nil || now.root.HasField("format") || !parser.LongFormOf(now.root).Root.HasField("format") {
+		return text, nil
+	}
+	return now.editedAsWritten([]Edit{{Path: []string{"format"}, Values: []string{"1"}, Last: true}})
+}
+
+// canSeemNew reports whether edits could make a file of format 1 imply format 2.
+func (l *Places) canSeemNew(edits []Edit) bool {
+	isOfVote := func(e Edit) bool {
+		return slices.Contains([]string{"script", "plans", "procedure", "procedures"}, e.Path[0])
+	}
+	return l.root.HasField("capitals") && !l.root.HasField("format") && slices.ContainsFunc(edits, isOfVote)
+}
+
+func (f *impliedParts) edited(edits []Edit) (string, error) {
+	edits = f.inPlans(edits)
+	if f.losesKinds() {
+		text, err := f.declared()
+		if err != nil {
+			return "", err
+		}
+		return Locate("", []byte(text)).Edited(edits...)
+	}
+	best, err := f.editedAfter(ofEverything, edits)
+	if err != nil {
+		return "", err
+	}
+	meant, err := parser.ReadRespelled("", []byte(best), (*parser.Parser).Read)
+	if err != nil { // a later edit can mend it, so nothing may be lost
+		return best, nil
+	}
+	try := func(x expansion) bool {
+		text, err := f.editedAfter(x, edits)
+		isEnough := err == nil && (text == best || hasMeaning(text, meant))
+		if isEnough {
+			best = text
+		}
+		return isEnough
+	}
+	if try(0) {
+		return best, nil
+	}
+	needed := ofEverything
+	for part := ofPlans; part <= ofFormat; part <<= 1 {
+		if try(needed &^ part) {
+			needed &^= part
+		}
+	}
+	return best, nil
+}
+
+// losesKinds reports whether the long form would infer other terms. A value such as 1,000,000 needs quotes on one line,
+// and in format 1 these make words of it.
+func (f *impliedParts) losesKinds() bool {
+	own := (*f.written.parsed)()
+	if own.Format2 || own.Inference == nil || len(own.Problems) > 0 {
+		return false
+	}
+	text, err := f.editedAfter(ofEverything, nil)
+	return err == nil && !hasMeaning(text, own)
+}
+
+// declared is [Places.Declared]. Beside "terms", a name alone defines no plan, so the plans may have to be written out.
+func (f *impliedParts) declared() (string, error) {
+	edits := f.written.declaring()
+	if text, err := f.editedAfter(0, edits); err == nil && hasMeaning(text, (*f.written.parsed)()) {
+		return text, nil
+	}
+	return f.editedAfter(ofPlans|ofFormat, edits)
+}
+
+// editedAfter writes out some parts, and then makes edits.
+func (f *impliedParts) editedAfter(x expansion, edits []Edit) (string, error) {
+	l := f.written.literal()
+	drawsByLine := func(s model.Step) bool { return s.After.Min != s.After.Max } // see DrawKey
+	l.keepsLines = l.keepsLines || slices.ContainsFunc((*l.parsed)().Scenario.Script, drawsByLine)
+	writing := differ{Places: l}.mappingEdits(nil, l.root, f.expanded(x, edits))
+	if len(writing) > 0 {
+		text, err := l.editedAsWritten(writing)
+		if err != nil {
+			return "", err
+		}
+		l = Locate("", []byte(text)).literal()
+	}
+	if x&ofPlans == 0 {
+		edits = f.inProposals(edits)
+	}
+	return l.Edited(edits...)
+}
+
+// expanded returns the tree of the file with some parts written out.
+func (f *impliedParts) expanded(x expansion, edits []Edit) *syntax.Node {
+	root := f.written.root
+	write := func(part expansion, key string, v *syntax.Node) {
+		if x&part != 0 && v != nil {
+			root = root.With(key, v)
+		}
+	}
+	write(ofFormat, "format", cmp.Or(f.long.Field("format"), syntax.WordAt("1", root.Pos)))
+	write(ofProcedures, "procedure", f.long.Field("procedure"))
+	write(ofProcedures, "procedures", f.long.Field("procedures"))
+	write(ofPlans, "plans", f.long.Field("plans"))
+	write(ofPlans, "script", f.untimed.Root.Field("script"))
+	write(ofExpectations, "expect", f.long.Field("expect"))
+	partOf := map[int]expansion{} // by step
+	for _, e := range edits {
+		if len(e.Path) > 1 && e.Path[0] == "script" {
+			i, _ := strconv.Atoi(e.Path[1])
+			partOf[i] |= ofEditedTimes
+			partOf[i+1] |= ofNextTimes
+		}
+	}
+	staysImplied := func(t parser.ImpliedTime) bool { return x&cmp.Or(partOf[t.Step], ofOtherTimes) == 0 }
+	return parser.WithTimes(root, slices.DeleteFunc(slices.Clone(f.times), staysImplied))
+}
+
+// inPlans redirects the edits of a plan's keys in its proposal to the plan, where the long form has them.
+func (f *impliedParts) inPlans(edits []Edit) []Edit {
+	edits = slices.Clone(edits)
+	for i, e := range edits {
+		if len(e.Path) < 3 || e.Path[0] != "script" || !slices.Contains(syntax.ProposalKeys, e.Path[2]) {
+			continue
+		}
+		name := f.written.node(e.Path[:2]...).Field("propose")
+		changesVerb := func(x Edit) bool { return slices.Equal(x.Path, below(e.Path[:2], "propose")) }
+		if name == nil || slices.ContainsFunc(edits, changesVerb) {
+			continue
+		}
+		if step, found := f.untimed.DefinedAt[parser.PlanKey(name.Text)]; found && strconv.Itoa(step) == e.Path[1] {
+			edits[i].Path = append([]string{"plans", name.Text, parser.KeyInPlan(e.Path[2])}, e.Path[3:]...)
+		}
+	}
+	return edits
+}
+
+// inProposals redirects the edits of plans to the steps that define them, if a step can have that key.
+func (f *impliedParts) inProposals(edits []Edit) []Edit {
+	edits = slices.Clone(edits)
+	for i, e := range edits {
+		if len(e.Path) < 3 || e.Path[0] != "plans" || !slices.Contains(syntax.ProposalKeys, e.Path[2]) {
+			continue
+		}
+		step, found := f.untimed.DefinedAt[parser.PlanKey(e.Path[1])]
+		if !found {
+			continue
+		}
+		key := e.Path[2]
+		if key == "terms" && f.written.root.Steps()[step].Value.HasField("set") {
+			key = "set"
+		}
+		edits[i].Path = append([]string{"script", strconv.Itoa(step), key}, e.Path[3:]...)
+	}
+	return edits
+}
+
+// hasMeaning reports whether a text agrees with a parsed file in all that a file can imply.
+func hasMeaning(text string, meant *parser.Parser) bool {
+	p, err := parser.ReadRespelled("", []byte(text), (*parser.Parser).Read)
+	if err != nil || p.Format2 != meant.Format2 {
+		return false
+	}
+	samePlan := func(a, b model.Plan) bool {
+		a.Pos = b.Pos
+		return reflect.DeepEqual(a, b)
+	}
+	sameStep := func(a, b model.Step) bool {
+		a.Pos = b.Pos
+		return reflect.DeepEqual(a, b)
+	}
+	sameExpectation := func(a, b model.Expectation) bool { return a.Text == b.Text }
+	a, b := p.Scenario, meant.Scenario
+	return reflect.DeepEqual(a.Charter, b.Charter) && slices.EqualFunc(a.Plans, b.Plans, samePlan) &&
+		slices.EqualFunc(a.Script, b.Script, sameStep) && slices.EqualFunc(a.Expect, b.Expect, sameExpectation)
+}

@@ -1,0 +1,168 @@
+package lint
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/internal/lists"
+	"github.com/parley-sim/parley/scenarios/internal/message"
+	"github.com/parley-sim/parley/scenarios/internal/syntax"
+	"github.com/parley-sim/parley/scenarios/model"
+)
+
+// This file warns of lines that mean something else than they seem to.
+
+// lintPlusTimes warns of the first time such as +4d that seems to count from another step or from a condition.
+func (p *Linter) lintPlusTimes(steps []syntax.Value) {
+	isLater := false
+	for i, s := range p.Scenario.Script {
+		isLater = isLater || s.When != nil
+		if at := steps[i].At("at"); isLater && strings.HasPrefix(at.Text, "+") {
+			p.Warn(at, "%s is measured from the start of the run, despite the plus sign; "+
+				`remove the sign if that is intended, or use "when" and "after" to measure from a move`, at.Text)
+			return
+		}
+		isLater = isLater || s.At != nil && s.At.Max > 0
+	}
+}
+
+// lintNegations warns of "not" beside several capitals, anywhere in a claim: it reads as "none", and means "not all".
+func (p *Linter) lintNegations(v syntax.Value) {
+	if v.Kind == syntax.List {
+		for _, x := range v.AsList() {
+			p.lintNegations(x)
+		}
+	}
+	if v.Kind != syntax.Mapping {
+		return
+	}
+	p.lintNegations(v.At("any"))
+	p.lintNegations(v.At("all"))
+	if !syntax.ReadKey(v, "not", p.Bool) {
+		return
+	}
+	for _, key := range []string{"by", "consented", "bound"} {
+		if by := syntax.ReadKey(v, key, p.SomeCapitals); len(by) > 1 {
+			p.Warn(v.At(key), `with "not", this means "not all of %s", so it can be true even if one of them meets the condition. `+
+				`List each separately: use {any: […], not: true} for "none", or {all: […], not: true} for "not all"`,
+				message.JoinWords(by, "and"))
+		}
+	}
+}
+
+// negatable returns the conditions of a file's expectations, steps and plans that can have "not".
+func negatable(f syntax.Value) []syntax.Value {
+	all, plans := []syntax.Value{f.At("expect")}, f.At("plans")
+	for _, step := range f.At("script").AsList() {
+		all = append(all, step.At("when"))
+	}
+	for _, e := range plans.Entries {
+		plan := plans.ValueOf(e)
+		all = append(all, plan.At("requires"), plan.At("lasts"))
+		for _, step := range plan.At("steps").Entries {
+			all = append(all, plan.At("steps").ValueOf(step).At("requires"))
+		}
+	}
+	return all
+}
+
+// lintOpenWithin warns of "within" beside the state open. Under "when" with "not", it does set the time of the test.
+func (p *Linter) lintOpenWithin(f syntax.Value) {
+	const warning = `"within" has no effect when testing for an open plan; `
+	isUnlimited := func(e model.Expectation) bool { return e.Within != nil && e.Outcome == terms.Open }
+	for i, v := range f.At("expect").AsList() {
+		if slices.ContainsFunc(p.Scenario.Expect[i].Leaves(), isUnlimited) {
+			p.Warn(v.At("within"), warning+`to check the plan at that time, use "at" instead`)
+		}
+	}
+	for i, v := range f.At("script").AsList() {
+		if slices.ContainsFunc(p.Scenario.Script[i].Trigger.Leaves(), func(e model.Expectation) bool { return isUnlimited(e) && !e.Not }) {
+			p.Warn(v.At("when", "within"), warning+`put "at" next to "when", or use "within" with "recorded: propose"`)
+		}
+	}
+}
+
+// lintEarlyWithin warns of a time limit that is over before the script proposes the plan that it is about.
+func (p *Linter) lintEarlyWithin(f syntax.Value) {
+	if p.hasProgram() || p.Scenario.Bargains() { // these can propose without a step
+		return
+	}
+	check := func(claim *model.Expectation, v syntax.Value) {
+		for _, e := range claim.Leaves() {
+			if plan := p.limitedPlan(&e); plan != "" && *e.Within < p.proposed[plan] {
+				p.Warn(v, `"within" counts from the start of the run, so this limit (%s) ends before %q is proposed `+
+					`(%s after the start, at the earliest); use a later limit`, *e.Within, plan, p.proposed[plan])
+				return
+			}
+		}
+	}
+	for i, v := range f.At("expect").AsList() {
+		check(&p.Scenario.Expect[i], v)
+	}
+	for i, v := range f.At("script").AsList() {
+		check(p.Scenario.Script[i].Trigger, v.At("when"))
+	}
+}
+
+// limitedPlan returns the plan that must be proposed before a claim with "within" can be met, or "". For a
+// vote on any plan, that is the first one.
+func (p *Linter) limitedPlan(e *model.Expectation) (plan string) {
+	switch {
+	case e.Within == nil, e.Outcome == terms.Open && !e.Not: // see lintOpenWithin
+		return ""
+	case e.Recorded == terms.VerbPropose && e.Not: // the claim is that the proposal comes later
+		return ""
+	case e.Condition != nil && len(e.Condition.Any) > 0: // several states of one obligation
+		return p.Scenario.PlanOfStep(e.Condition.Any[0].Step)
+	case e.Condition != nil:
+		return p.Scenario.PlanOfStep(e.Condition.Step)
+	case e.Plan != "" || !(&terms.Move{Verb: e.Recorded}).IsAnswer():
+		return e.Plan
+	}
+	for _, x := range p.Scenario.Plans {
+		if at, isProposed := p.proposed[x.ID]; isProposed && (plan == "" || at < p.proposed[plan]) {
+			plan = x.ID
+		}
+	}
+	return plan
+}
+
+// lintRandomDelays warns of each range under "after": see [model.DrawKey].
+func (p *Linter) lintRandomDelays(steps []syntax.Value) {
+	for i, s := range p.Scenario.Script {
+		if s.After.Min != s.After.Max {
+			p.Warn(steps[i].At("after"), "this random delay is seeded by its line number, "+
+				"so adding a line above it can change the run; use a fixed duration to avoid this")
+		}
+	}
+}
+
+// lintSingleValues warns if capitals bargain, and the file gives them no value to offer.
+func (p *Linter) lintSingleValues(key syntax.Value) {
+	hasOne := func(t terms.Term) bool {
+		return len(t.Options)+len(t.Durations) == 1 || t.Kind == terms.KindQuantity && t.Min == t.Max
+	}
+	if all := p.Scenario.Charter.Terms; len(all) > 0 && lists.Every(all, hasOne) {
+		p.Warn(key, "each term has only one value, so there is nothing to bargain over; "+
+			`declare a range or options under the top-level "terms", using {quantity: FROM..TO} or {choice: […]}`)
+	}
+}
+
+// lintUnsettled warns of a move with "settle: false" that no timed step meets on its way.
+func (p *Linter) lintUnsettled(steps []syntax.Value) {
+	last := map[model.Span]int{} // the last step of each time
+	for i, s := range p.Scenario.Script {
+		if s.When == nil {
+			last[*s.At] = i
+		}
+	}
+	for i, s := range p.Scenario.Script {
+		isLast := s.When == nil && last[*s.At] == i
+		if s.Move != nil && s.NoSettle && isLast {
+			p.Warn(steps[i].At("settle"),
+				`no later step has the same "at", so none can interrupt this move; `+
+					`give the next step the same "at", or remove "settle: false"`)
+		}
+	}
+}

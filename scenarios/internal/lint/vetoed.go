@@ -1,0 +1,97 @@
+package lint
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/internal/format"
+	"github.com/parley-sim/parley/scenarios/internal/lists"
+	"github.com/parley-sim/parley/scenarios/internal/syntax"
+	"github.com/parley-sim/parley/scenarios/model"
+)
+
+// Conditions that steer a run read the stored outcome, which is often "rejected" after a veto.
+
+// VetoTest is a place in the file that asks whether a plan is stored as vetoed.
+type VetoTest struct {
+	Plan string
+	At   syntax.Value
+}
+
+// lintVetoed warns about the uses of "vetoed" that a veto cannot meet.
+func (p *Linter) lintVetoed(f syntax.Value) {
+	for _, x := range p.VetoTests {
+		p.lintVetoTest(x.Plan, x.At)
+	}
+	steps := f.At("script").AsList()
+	for i := range p.Scenario.Script {
+		p.lintWaitForVetoed(&p.Scenario.Script[i], steps[i])
+	}
+}
+
+func (p *Linter) lintWaitForVetoed(step *model.Step, v syntax.Value) {
+	if step.When == nil {
+		return
+	}
+	tests := append(outcomeTests(step.Trigger.Leaves()), *step.When)
+	for _, plan := range TestedOnlyForVetoed(tests...) {
+		if m := step.Move; m != nil && m.Verb == terms.VerbAmend && m.Plan == plan {
+			p.Warn(v.At("when"), `this amendment comes too late: %s is not "vetoed" until its vote has closed. `+
+				"To amend as soon as a veto is cast, use when: {recorded: veto, plan: %s}", plan, format.WriteText(plan))
+			continue
+		}
+		p.lintVetoTest(plan, v.At("when"))
+	}
+}
+
+func (p *Linter) lintVetoTest(id string, v syntax.Value) {
+	plan := p.Scenario.Plan(id)
+	if plan == nil || slices.Contains(p.StageNames(plan), string(terms.Vetoed)) {
+		return
+	}
+	if !p.canEndVetoed(p.Scenario.Charter.Procedure(plan.Draft.Procedure), v.Pos) {
+		p.Warn(v, "%s can never end as vetoed, because "+
+			`its rule records a blocked plan as rejected. Use "failed" instead of "vetoed"`, id)
+	}
+}
+
+// outcomeTests returns the outcomes that some claims name, as conditions.
+func outcomeTests(claims []model.Expectation) (all []terms.Condition) {
+	for _, e := range claims {
+		all = append(all, terms.Condition{Plan: e.Plan, Is: string(e.Outcome)})
+	}
+	return all
+}
+
+// TestedOnlyForVetoed lists the plans that some conditions test for "vetoed", without also allowing for "rejected".
+func TestedOnlyForVetoed(all ...terms.Condition) []string {
+	covered := plansTestedFor(all, terms.Rejected, model.Failed)
+	return slices.DeleteFunc(plansTestedFor(all, terms.Vetoed), func(id string) bool { return slices.Contains(covered, id) })
+}
+
+func plansTestedFor(all []terms.Condition, outcomes ...terms.Outcome) (plans []string) {
+	for _, c := range all {
+		if slices.Contains(outcomes, terms.Outcome(c.Is)) {
+			plans = lists.Union(plans, c.Plan)
+		}
+		plans = lists.Union(plans, plansTestedFor(slices.Concat(c.All, c.Any), outcomes...)...)
+	}
+	return plans
+}
+
+// givesVeto reports whether the no of one capital can stop some stage. In doubt it is true.
+func (p *Linter) givesVeto(proc *terms.Procedure, at model.Position) bool {
+	for i := range proc.Stages {
+		ballot, err := p.Scenario.Charter.StageBallot(proc, i, nil)
+		if err != nil {
+			return true
+		}
+		for j := range ballot.Voters() {
+			p.AddWork(at, len(ballot.Voters()))
+			if ballot.Vetoes(j) {
+				return true
+			}
+		}
+	}
+	return len(p.reservers()) > 0
+}

@@ -1,0 +1,72 @@
+package parser_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/internal/parser"
+	"github.com/parley-sim/parley/scenarios/internal/testutil"
+)
+
+// withValues returns a file whose plan and amendment give x two values. South has some keys.
+func withValues(a, b, south string) string {
+	return "capitals: {north: , isle: , south: {" + south + "}}\n" + testutil.ShortProcedure + "plans: {truce: {terms: {x: " + a + "}}}\n" +
+		"script:\n  - {at: 0h, propose: truce, by: isle}\n  - {at: 1d, amend: truce, set: {x: " + b + "}, by: isle}\n"
+}
+
+func TestTheFormatChoosesOnlyDefaults(t *testing.T) {
+	for _, x := range []struct{ top, stage, want string }{
+		{"", "", "3 false false at-close"},
+		{"format: 1", "", "3 false false at-close"},
+		{testutil.Format2, "", "4 true true fails-at-deadline"},
+		{testutil.Format2 + "answers_wait: false\nhorizon: 30d", ", decides: at-close", "4 false false at-close"},
+		{"answers_wait: true\nhorizon: auto", ", decides: fails-at-deadline", "4 true true fails-at-deadline"},
+		{"format: 3\nnew_key: 1", "", "upgrade Parley"},
+		{"format: yaml", "", "use \"format: 2\""},
+	} {
+		s, err := parser.Parse("-", []byte(strings.Replace(testutil.ShortFile, "5d", "5d, veto: south"+x.stage, 1)+x.top))
+		got := fmt.Sprint(err)
+		if err == nil {
+			got = fmt.Sprintln(s.Charter.Edition, s.AnswersWait, s.RunsOn, s.Charter.Procedures[0].Stages[0].Decides)
+		}
+		if !strings.Contains(got, x.want) || strings.Contains(got, "unknown key") {
+			t.Errorf("%q: got %s, want %s", x.top, got, x.want)
+		}
+	}
+}
+
+func TestFailedStandsInAConditionUnlessAStageHasThatName(t *testing.T) {
+	file := testutil.ShortFile + "  - {when: {plan: truce, is: [failed, expired]}, say: Over, by: isle}\n"
+	if c := testutil.Cured(t, file).Script[2].When; len(c.Any) != 5 || c.Any[2].Is != string(terms.Lapsed) {
+		t.Errorf("got %v", c)
+	}
+	if c := testutil.Cured(t, strings.Replace(file, "5d", "5d, name: failed", 1)).Script[2].When; len(c.Any) != 2 {
+		t.Errorf("with such a stage: got %v", c)
+	}
+}
+
+func TestAHintThatWouldSwitchTheFormatKeepsIt(t *testing.T) {
+	const (
+		vote, plans = "procedure: {window: 5d} | ", "plans: {p: {terms: {x: 1}}} | "
+		proposal    = " | - {propose: p, by: a}"
+	)
+	for file, want := range map[string]bool{
+		vote + plans + "script: | - {when: p, crash: a}" + proposal:          true,
+		vote + plans + "script: | - {at: 1d..2d, crash: a}" + proposal:       true,
+		vote + plans + "script: | - {crash: a, for: 20s}" + proposal:         true,
+		vote + plans + "script: | - {whenn: p, propose: p, by: a}":           true,
+		vote + "script: | - {at: 1d, propose: p, based_on: q, by: a}":        true,
+		"window: 9d | " + plans + "script: | - {at: 1d, propose: p, by: a}":  true,
+		plans + "script: | - {crash: a, for: 20s}" + proposal:                false,
+		vote + "script: | - {crash: a, for: 20s}" + proposal:                 false,
+		vote + plans + "script:" + proposal + " | - {time: day 2, crash: a}": false,
+		"format: 2 | " + vote + "script: | - {when: p, crash: a}" + proposal: false,
+	} {
+		_, err := parser.Parse("-", []byte(testutil.TwinFile(file)))
+		if err == nil || strings.Contains(err.Error(), `"format: 2"`) != want {
+			t.Errorf("%s: got %v", file, err)
+		}
+	}
+}

@@ -1,0 +1,41 @@
+package parser_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/parley-sim/parley/scenarios/internal/parser"
+	"github.com/parley-sim/parley/scenarios/internal/testutil"
+	"github.com/parley-sim/parley/scenarios/model"
+)
+
+const threeNodes = "format: 2\ncapitals: [north, south, isle]\n"
+
+func TestSettleTakesATruthOrADuration(t *testing.T) {
+	for written, want := range map[string]model.Step{
+		"0": {NoSettle: true}, "false": {NoSettle: true}, "1": {}, "true": {},
+		"5s": {SettleFor: 5 * time.Second}, "60s": {SettleFor: time.Minute},
+	} {
+		got := mustParse(t, "script: [{at: 1h, isolate: kyiv, settle: "+written+"}]").Script[0]
+		testutil.CheckEqual(t, written, model.Step{NoSettle: got.NoSettle, SettleFor: got.SettleFor}, want)
+	}
+}
+
+func TestMistakesInRaftTests(t *testing.T) {
+	for text, want := range map[string]string{
+		"script: [{at: 1h, isolate: south, settle: 61s}]":    "expected a duration from 100ms to",
+		"script: [{at: 1h, isolate: south, settle: 5}]":      "uses Raft time",
+		"script: [{at: 1h, say: hi, by: south, settle: 5s}]": "only a fault",
+		"script: [{at: 1h, crash: follower}]":                "name a capital",
+		"script: [{when: {logs: equal}, crash: south}]":      `cannot wait for "logs"`,
+		"expect: [{node: south, logs: equal}]":               "at least two nodes",
+		"expect: [{node: south, term: 2}]":                   "raft_term: 2",
+		"expect: [{node: south, any: [{role: leader}]}]":     `its own "node"`,
+		"expect: [{role: chief}]":                            "unknown Raft role",
+	} {
+		if _, err := parser.Parse("test.yaml", []byte(threeNodes+text)); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want an error with %q", text, err, want)
+		}
+	}
+}

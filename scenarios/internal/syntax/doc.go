@@ -1,0 +1,2 @@
+// Package syntax has the tree of a YAML file, and reads words and numbers from it. It collects the problems.
+package syntax

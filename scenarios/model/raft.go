@@ -1,0 +1,49 @@
+package model
+
+import (
+	"fmt"
+
+	"github.com/parley-sim/parley/scenarios/internal/message"
+)
+
+// RaftClaim is an expectation about what parley log shows. It either has Logs and Among,
+// or is about each of the Nodes of the expectation that contains it.
+type RaftClaim struct {
+	Roles       []string `json:",omitempty"` // the node has one of these: leader, follower, candidate or down
+	Term        *Range   `json:",omitempty"` // the node's current Raft term
+	Uncommitted *Range   `json:",omitempty"` // how many moves its log has in entries that are not committed
+
+	Logs  string   `json:",omitempty"` // equal, prefix or conflict
+	Among []string `json:",omitempty"` // the nodes whose logs are compared
+}
+
+var logsWords = map[string]string{
+	"equal": "the logs are equal", "prefix": "the logs differ only in length", "conflict": "the logs conflict",
+}
+
+// String writes the claim as a clause, without its nodes.
+func (c *RaftClaim) String() string {
+	if c.Logs != "" {
+		return logsWords[c.Logs]
+	}
+	var parts []string
+	if c.Roles != nil {
+		parts = append(parts, "the role is "+message.JoinWords(c.Roles, "or"))
+	}
+	if c.Term != nil {
+		parts = append(parts, "the Raft term is "+c.Term.words())
+	}
+	if n := c.Uncommitted; n != nil && *n == (Range{1, 1}) {
+		parts = append(parts, "the log has 1 uncommitted move")
+	} else if n != nil {
+		parts = append(parts, "the log has "+n.words()+" uncommitted moves")
+	}
+	return message.JoinWords(parts, "and")
+}
+
+func (r *Range) words() string {
+	if r.Min == r.Max {
+		return fmt.Sprint(r.Min)
+	}
+	return fmt.Sprint(r.Min, " to ", r.Max)
+}

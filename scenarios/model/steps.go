@@ -1,0 +1,70 @@
+package model
+
+import (
+	"slices"
+)
+
+// Added is a step of the script that is not in the file: see [github.com/parley-sim/parley/scenarios.ParseWith].
+type Added struct {
+	Text  string `json:"text"`           // such as "{at: 4d, heal: everything}"
+	Index int    `json:"index"`          // in the script
+	Line  int    `json:"line,omitempty"` // the line that it adds to the text; 0 if it shares one
+}
+
+// SetAdded says that some steps of the script are not in the file. The expectations are for the file, so they go.
+// The other steps keep the times that they draw in the file.
+func (s *Scenario) SetAdded(added []Added) {
+	if len(added) > 0 {
+		s.Added, s.Expect = added, nil
+		s.keepDraws()
+	}
+}
+
+// keepDraws gives the file's steps the keys that they have there. Added steps count as if they came last.
+func (s *Scenario) keepDraws() {
+	s.Script = slices.Clone(s.Script)
+	var last DrawKey
+	keep := func(step *Step, line int) {
+		if step.IsDrawn() {
+			step.Key = &DrawKey{last.Index, line}
+		}
+		last = DrawKey{last.Index + 1, line}
+	}
+	for i := range s.Script {
+		if !slices.ContainsFunc(s.Added, func(a Added) bool { return a.Index == i }) {
+			keep(&s.Script[i], s.LineInFile(s.Script[i].Pos.Line))
+		}
+	}
+	for _, a := range s.Added {
+		if a.Index >= 0 && a.Index < len(s.Script) { // a trace can be damaged
+			keep(&s.Script[a.Index], last.Line+1)
+		}
+	}
+}
+
+// LineInFile converts a line of the text with the added steps to the line that the file has. It
+// returns 0 for the line of an added step.
+func (s *Scenario) LineInFile(line int) int {
+	before := 0
+	for _, a := range s.Added {
+		if a.Line == line {
+			return 0
+		}
+		if a.Line != 0 && a.Line < line {
+			before++
+		}
+	}
+	return line - before
+}
+
+// PlaceIn returns the index that a step gets when it is added to a script. Steps with the same time are
+// played in their order. So it comes last, except that a fault comes before the moves of its time, to hit them.
+func (s *Step) PlaceIn(script []Step) int {
+	begins := s.Fault != nil && !s.Fault.Kind.Repairs() && s.When == nil
+	for i := range script {
+		if step := &script[i]; begins && step.Move != nil && step.When == nil && *step.At == *s.At {
+			return i
+		}
+	}
+	return len(script)
+}

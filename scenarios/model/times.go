@@ -1,0 +1,56 @@
+package model
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/internal/format"
+)
+
+// String writes the span as a file would: "6h" or "1d..2d".
+func (s Span) String() string {
+	if s.Min == s.Max {
+		return s.Min.String()
+	}
+	return s.Min.String() + ".." + s.Max.String()
+}
+
+// Notation is a way to write a point in time.
+type Notation int
+
+// The notations.
+const (
+	AsOffset Notation = iota // 2d12h
+	AsDay                    // day 3 12:00
+	AsDate                   // 2025-03-02 12:00
+)
+
+// WriteTime writes a time since the start for the key "at", as the script writes its times.
+func (s *Scenario) WriteTime(since terms.Duration) string { return s.WriteTimeAs(s.Notation, since) }
+
+// WriteTimeAs is like [Scenario.WriteTime], in any notation.
+func (s *Scenario) WriteTimeAs(n Notation, since terms.Duration) string {
+	if n == AsOffset {
+		return format.WriteValue(terms.Span(since))
+	}
+	zone, at := s.Charter.Zone, s.Start.Add(since)
+	local := zone.Time(at)
+	day := local.Format(time.DateOnly)
+	if n == AsDay {
+		day = fmt.Sprintf("day %d", int64(at.Sub(zone.Midnight(s.Start))/terms.Day)+1)
+	}
+	if at == zone.Midnight(at) {
+		return day
+	}
+	return day + " " + strings.TrimSuffix(local.Format(time.TimeOnly), ":00")
+}
+
+// Longest returns how long a run can last: its Horizon or, if it runs on, ten years.
+func (s *Scenario) Longest() terms.Duration {
+	if !s.RunsOn {
+		return s.Horizon
+	}
+	return max(s.Horizon, s.Charter.Zone.Add(s.Start, terms.Months(120)).Sub(s.Start))
+}
