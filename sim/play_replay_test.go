@@ -14,8 +14,8 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/bubble"
-	"github.com/parley-sim/parley/sim/internal/depth"
-	"github.com/parley-sim/parley/sim/internal/golden"
+	"github.com/parley-sim/parley/sim/internal/testing/depth"
+	"github.com/parley-sim/parley/sim/internal/testing/golden"
 	"github.com/parley-sim/parley/sim/network"
 )
 

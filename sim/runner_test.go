@@ -12,7 +12,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/depth"
+	"github.com/parley-sim/parley/sim/internal/testing/depth"
 )
 
 const raceCount = 200

@@ -3,7 +3,7 @@ package cluster
 import (
 	"testing"
 
-	"github.com/parley-sim/parley/sim/internal/every"
+	"github.com/parley-sim/parley/sim/internal/testing/every"
 	"github.com/parley-sim/parley/sim/network"
 )
 

@@ -6,8 +6,8 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/core/outages"
+	"github.com/parley-sim/parley/sim/internal/explain/account"
 )
 
 // broken has the faults that each node and link has at some moment of a script that is not played.

@@ -12,7 +12,7 @@ import (
 
 	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/depth"
+	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/lesson"
 	"github.com/parley-sim/parley/sim/report/text"
 )

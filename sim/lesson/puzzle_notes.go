@@ -3,7 +3,7 @@ package lesson
 import (
 	"fmt"
 
-	"github.com/parley-sim/parley/sim/internal/stage"
+	"github.com/parley-sim/parley/sim/internal/teaching/stage"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/scenarios/lessons"
-	"github.com/parley-sim/parley/sim/internal/progress"
-	"github.com/parley-sim/parley/sim/internal/stage"
+	"github.com/parley-sim/parley/sim/internal/teaching/progress"
+	"github.com/parley-sim/parley/sim/internal/teaching/stage"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 

@@ -2,7 +2,7 @@ package lesson
 
 import (
 	"github.com/parley-sim/parley/scenarios/lessons"
-	"github.com/parley-sim/parley/sim/internal/stage"
+	"github.com/parley-sim/parley/sim/internal/teaching/stage"
 )
 
 // Scene returns the scene of the Raft visualizer that has the logs of an exercise's task, or "" if there is none.

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"net/http"
 
-	"github.com/parley-sim/parley/sim/internal/panel"
+	"github.com/parley-sim/parley/sim/internal/teaching/panel"
 )
 
 // Control starts a second server for the page of [ServeTyped], with the control panel. It has its own port and

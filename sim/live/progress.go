@@ -12,8 +12,8 @@ import (
 
 	"github.com/rogpeppe/go-internal/lockedfile"
 
-	"github.com/parley-sim/parley/sim/internal/progress"
-	"github.com/parley-sim/parley/sim/internal/stage"
+	"github.com/parley-sim/parley/sim/internal/teaching/progress"
+	"github.com/parley-sim/parley/sim/internal/teaching/stage"
 )
 
 // maxProgress bounds a request, which can have two files as JSON strings.

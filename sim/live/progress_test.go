@@ -11,8 +11,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/parley-sim/parley/sim/internal/progress"
-	"github.com/parley-sim/parley/sim/internal/stage"
+	"github.com/parley-sim/parley/sim/internal/teaching/progress"
+	"github.com/parley-sim/parley/sim/internal/teaching/stage"
 )
 
 // stageOn starts a server, and returns a function that asks it as a page of some origin.

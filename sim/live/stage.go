@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/parley-sim/parley/sim/internal/stage"
+	"github.com/parley-sim/parley/sim/internal/teaching/stage"
 )
 
 // maxPress is the size in bytes of the largest click that is read. It comes with its address.

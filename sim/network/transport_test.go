@@ -12,7 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/parley-sim/parley/sim/bubble"
-	"github.com/parley-sim/parley/sim/internal/every"
+	"github.com/parley-sim/parley/sim/internal/testing/every"
 	"github.com/parley-sim/parley/sim/network"
 )
 

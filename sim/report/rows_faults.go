@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/account"
-	"github.com/parley-sim/parley/sim/internal/contrast"
+	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/internal/explain/contrast"
 )
 
 // This file writes the lines "Faults" below the result of a plan.

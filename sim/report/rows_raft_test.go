@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/depth"
+	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/report"
 )
 

@@ -3,7 +3,7 @@ package report_test
 import (
 	"testing"
 
-	"github.com/parley-sim/parley/sim/internal/golden"
+	"github.com/parley-sim/parley/sim/internal/testing/golden"
 	"github.com/parley-sim/parley/sim/report"
 )
 

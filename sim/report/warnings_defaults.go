@@ -9,8 +9,8 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/account"
-	"github.com/parley-sim/parley/sim/internal/surprise"
+	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/internal/explain/surprise"
 )
 
 // OldDefault plays the file of a run again with "format: 2". If a plan then has another outcome or agreed

@@ -6,7 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/surprise"
+	"github.com/parley-sim/parley/sim/internal/explain/surprise"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/account"
-	"github.com/parley-sim/parley/sim/internal/golden"
+	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/internal/testing/golden"
 	"github.com/parley-sim/parley/sim/report"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/explain/account"
 )
 
 // This file words the answers that a vote lacks. Only of a party that tried nothing does a sentence

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/account"
-	"github.com/parley-sim/parley/sim/internal/contrast"
+	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/internal/explain/contrast"
 )
 
 // This file words what faults did to a plan whose fate they changed, although they hindered no deciding move.

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/grown"
+	"github.com/parley-sim/parley/sim/internal/testing/grown"
 )
 
 func library(t testing.TB, id string) string {

@@ -9,9 +9,9 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/account"
-	"github.com/parley-sim/parley/sim/internal/faultfile"
-	replays "github.com/parley-sim/parley/sim/internal/replay"
+	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/internal/explain/faultfile"
+	replays "github.com/parley-sim/parley/sim/internal/explain/replay"
 	"github.com/parley-sim/parley/sim/workbench/internal/strip"
 )
 

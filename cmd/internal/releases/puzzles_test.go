@@ -7,9 +7,15 @@ import (
 	"testing"
 )
 
+// hasProgressFile reports whether a release has a file in package progress, which has had two places.
+func hasProgressFile(release user, name string) bool {
+	internal := filepath.Join(release.source, "sim/internal")
+	return exists(filepath.Join(internal, "progress", name)) || exists(filepath.Join(internal, "teaching/progress", name))
+}
+
 // testPuzzles solves a puzzle in a release. Today's program must show the same progress, and give the same points.
 func testPuzzles(t *testing.T, old, now user) {
-	if !exists(filepath.Join(old.source, "sim/internal/progress")) {
+	if !hasProgressFile(old, "progress.go") {
 		t.Skip("this release has no puzzles")
 	}
 	was := progress(old, `{"student": "Ada", "changes": [{"puzzle": "p-elect", "address": "p-elect.9.t2n7", "hints": 1}]}`)
@@ -24,7 +30,7 @@ func testPuzzles(t *testing.T, old, now user) {
 
 // testSharedPuzzles lets two students work at one computer. Today's program must keep the work of each apart.
 func testSharedPuzzles(t *testing.T, old, now user) {
-	if !exists(filepath.Join(old.source, "sim/internal/progress/roster.go")) {
+	if !hasProgressFile(old, "roster.go") {
 		t.Skip("this release stores the puzzles of only one student")
 	}
 	ada := progress(old, `{"student": "Ada", "changes": [{"puzzle": "p-elect", "address": "p-elect.9.t2n7", "hints": 1}]}`)

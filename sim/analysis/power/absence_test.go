@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/grown"
+	"github.com/parley-sim/parley/sim/internal/testing/grown"
 	"github.com/parley-sim/parley/sim/report/chart"
 )
 

@@ -14,8 +14,8 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/stress"
-	"github.com/parley-sim/parley/sim/internal/account"
-	"github.com/parley-sim/parley/sim/internal/depth"
+	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/internal/testing/depth"
 )
 
 var (

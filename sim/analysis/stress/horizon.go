@@ -6,7 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/faultfile"
+	"github.com/parley-sim/parley/sim/internal/explain/faultfile"
 )
 
 // addLasting adds the faults that a finding would hide. The shortest fault for a change may make it only

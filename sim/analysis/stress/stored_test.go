@@ -12,8 +12,8 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/analysis/stress"
-	"github.com/parley-sim/parley/sim/internal/depth"
-	"github.com/parley-sim/parley/sim/internal/golden"
+	"github.com/parley-sim/parley/sim/internal/testing/depth"
+	"github.com/parley-sim/parley/sim/internal/testing/golden"
 )
 
 var allStored = flag.Bool("all-stored", false, "let TestTheSavingsLoseNoFinding search all 100 files")

@@ -3,7 +3,7 @@ package stress
 import (
 	"slices"
 
-	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/explain/account"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 

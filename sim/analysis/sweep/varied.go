@@ -9,7 +9,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/faultfile"
+	"github.com/parley-sim/parley/sim/internal/explain/faultfile"
 )
 
 // fileOf returns the scenario file with the inputs of a run, except for its random faults.

@@ -10,7 +10,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
-	"github.com/parley-sim/parley/sim/internal/replay"
+	"github.com/parley-sim/parley/sim/internal/explain/replay"
 )
 
 // Player plays a scenario on real Raft in virtual time. If the parameter "whole" is false, the

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/replay"
+	"github.com/parley-sim/parley/sim/internal/explain/replay"
 )
 
 // Only real Raft shows what a slow line does. If the line is too slow for Raft, such a run is also

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/contrast"
-	"github.com/parley-sim/parley/sim/internal/replay"
+	"github.com/parley-sim/parley/sim/internal/explain/contrast"
+	"github.com/parley-sim/parley/sim/internal/explain/replay"
 	"github.com/parley-sim/parley/sim/report"
 )
 

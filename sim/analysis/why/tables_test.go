@@ -11,8 +11,8 @@ import (
 
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/why"
-	"github.com/parley-sim/parley/sim/internal/contrast"
-	"github.com/parley-sim/parley/sim/internal/depth"
+	"github.com/parley-sim/parley/sim/internal/explain/contrast"
+	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 )

@@ -6,8 +6,8 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/faultfile"
-	"github.com/parley-sim/parley/sim/internal/replay"
+	"github.com/parley-sim/parley/sim/internal/explain/faultfile"
+	"github.com/parley-sim/parley/sim/internal/explain/replay"
 )
 
 // variant is a parsed scenario with changes. To make one is much faster than to edit the text and

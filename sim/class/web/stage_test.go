@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/sim/class/web"
-	"github.com/parley-sim/parley/sim/internal/depth"
+	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 

@@ -14,7 +14,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"pgregory.net/rapid"
 
-	"github.com/parley-sim/parley/sim/internal/golden"
+	"github.com/parley-sim/parley/sim/internal/testing/golden"
 	"github.com/parley-sim/parley/sim/report/chart"
 )
 

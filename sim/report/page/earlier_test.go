@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/depth"
+	"github.com/parley-sim/parley/sim/internal/testing/depth"
 )
 
 // TestEarlierMomentsTellNothingLater reads the result, the cards and the reasons of each state before the end.

@@ -3,7 +3,7 @@ package page
 import (
 	"slices"
 
-	"github.com/parley-sim/parley/sim/internal/inforce"
+	"github.com/parley-sim/parley/sim/report/internal/inforce"
 )
 
 // filmTerms is the table of the terms in force after the first K moves of the record. Most rows stay

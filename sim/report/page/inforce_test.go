@@ -11,9 +11,9 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/depth"
-	"github.com/parley-sim/parley/sim/internal/inforce"
+	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/internal/inforce"
 )
 
 // overlappingAgreements returns plans that share terms, and that are joined, extended, quit and outlived at random.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/account"
+	"github.com/parley-sim/parley/sim/internal/explain/account"
 )
 
 // mostAlike is how many parties a headline names for the same answer. It counts more.

@@ -16,7 +16,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/panel"
+	"github.com/parley-sim/parley/sim/internal/teaching/panel"
 	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/parley-sim/parley/sim/internal/depth"
-	"github.com/parley-sim/parley/sim/internal/stage"
+	"github.com/parley-sim/parley/sim/internal/teaching/stage"
+	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/live"
 	"github.com/parley-sim/parley/sim/report/page/browser"
 	"github.com/parley-sim/parley/sim/workbench/web"

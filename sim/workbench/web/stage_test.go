@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/sim/internal/depth"
-	"github.com/parley-sim/parley/sim/internal/stage"
+	"github.com/parley-sim/parley/sim/internal/teaching/stage"
+	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/live"
 	"github.com/parley-sim/parley/sim/report/page/browser"
 	"github.com/parley-sim/parley/sim/workbench/web"
@@ -61,7 +61,7 @@ func TestScenesInTheBrowser(t *testing.T) {
 		projectors = projectors[:1]
 	}
 	for _, scene := range stage.Scenes() {
-		want, err := os.ReadFile("../../internal/stage/testdata/" + scene.ID + ".txt")
+		want, err := os.ReadFile("../../internal/teaching/stage/testdata/" + scene.ID + ".txt")
 		if err != nil {
 			t.Fatal(err)
 		}

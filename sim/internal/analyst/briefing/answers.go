@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	recorded "github.com/parley-sim/parley/sim/internal/account"
 	"github.com/parley-sim/parley/sim/internal/analyst/standing"
+	recorded "github.com/parley-sim/parley/sim/internal/explain/account"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 

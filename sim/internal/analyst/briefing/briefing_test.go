@@ -10,8 +10,8 @@ import (
 
 	"github.com/parley-sim/parley/scenarios"
 	doc "github.com/parley-sim/parley/sim/internal/analyst/document"
-	"github.com/parley-sim/parley/sim/internal/golden"
-	"github.com/parley-sim/parley/sim/internal/grown"
+	"github.com/parley-sim/parley/sim/internal/testing/golden"
+	"github.com/parley-sim/parley/sim/internal/testing/grown"
 )
 
 // load reads a file of testdata or a scenario of the library, with some of its text replaced.

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/grown"
+	"github.com/parley-sim/parley/sim/internal/testing/grown"
 )
 
 // TestSayLess checks files on which a briefing once misled. Their first lines say what it must

@@ -12,7 +12,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	doc "github.com/parley-sim/parley/sim/internal/analyst/document"
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
-	"github.com/parley-sim/parley/sim/internal/golden"
+	"github.com/parley-sim/parley/sim/internal/testing/golden"
 )
 
 var sectionHead = regexp.MustCompile(`(?m)^-- (.+) --\n`)

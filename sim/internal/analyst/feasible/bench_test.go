@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
-	"github.com/parley-sim/parley/sim/internal/grown"
+	"github.com/parley-sim/parley/sim/internal/testing/grown"
 )
 
 // conference writes a scenario in which each party has limits on one article in ten. A fifth of the

@@ -7,7 +7,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
-	"github.com/parley-sim/parley/sim/internal/grown"
+	"github.com/parley-sim/parley/sim/internal/testing/grown"
 )
 
 // TestTheWalkEqualsTheSearch has rules of all kinds. The search is compared with runs elsewhere.

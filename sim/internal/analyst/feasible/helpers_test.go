@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/depth"
+	"github.com/parley-sim/parley/sim/internal/testing/depth"
 )
 
 // none stands for a number of changes or limits if no number is enough.

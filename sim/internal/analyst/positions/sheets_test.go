@@ -11,7 +11,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/analyst/grid"
 	"github.com/parley-sim/parley/sim/internal/analyst/positions"
-	"github.com/parley-sim/parley/sim/internal/golden"
+	"github.com/parley-sim/parley/sim/internal/testing/golden"
 )
 
 // sheetCase is a small sheet, with all that it gives. testdata/sheets/README.md describes the files.

@@ -10,10 +10,10 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/check"
-	"github.com/parley-sim/parley/sim/internal/account"
-	"github.com/parley-sim/parley/sim/internal/depth"
-	"github.com/parley-sim/parley/sim/internal/grown"
-	"github.com/parley-sim/parley/sim/internal/surprise"
+	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/internal/explain/surprise"
+	"github.com/parley-sim/parley/sim/internal/testing/depth"
+	"github.com/parley-sim/parley/sim/internal/testing/grown"
 )
 
 const century = 36525 * terms.Day

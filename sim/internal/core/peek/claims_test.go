@@ -10,8 +10,8 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/copies"
-	"github.com/parley-sim/parley/sim/internal/depth"
+	"github.com/parley-sim/parley/sim/internal/explain/copies"
+	"github.com/parley-sim/parley/sim/internal/testing/depth"
 )
 
 // claimDraw draws talks among three capitals, and conditions about them.

@@ -17,7 +17,7 @@ import (
 	"github.com/parley-sim/parley/sim/analysis/why"
 	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
-	"github.com/parley-sim/parley/sim/internal/depth"
+	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/chart"
 	"github.com/parley-sim/parley/sim/report/page"
