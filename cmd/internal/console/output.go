@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"os/signal"
 	"strings"
@@ -24,10 +25,11 @@ func (e *Env) PrintErr(format string, args ...any) {
 	if e.IsRepeat(message) {
 		return
 	}
+	width := math.MaxInt
 	if fd, ok := Terminal(e.Stderr); ok {
-		message = wrapMessage(message, widthOf(fd))
+		width = widthOf(fd)
 	}
-	_, _ = fmt.Fprintln(e.Stderr, message)
+	_, _ = fmt.Fprintln(e.Stderr, wrapMessage(message, width))
 }
 
 // SuppressRepeats makes [Env.PrintErr] print each message only once, until stop is called.

@@ -81,8 +81,8 @@ func (p *progress) drawNote() {
 			width = text.DefaultWidth
 		}
 		// Wrapped here, since erase must know the number of lines.
-		lines := ansi.Wrap(text.Clean(p.note), min(width-1, MaxWidth), "") + "\n"
-		p.noteLines = strings.Count(lines, "\n")
+		lines := wrapNote(text.Clean(p.note), min(width-1, MaxWidth)) + "\n"
+		p.noteLines = strings.Count(ansi.Hardwrap(lines, width, true), "\n") // the terminal breaks a long command
 		_, _ = io.WriteString(p.out, lines)
 	}
 	if drawn := p.bar.String(); drawn != "" { // the bar would not draw itself again so soon

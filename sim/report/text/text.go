@@ -13,6 +13,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/charmbracelet/x/ansi"
+
+	"github.com/parley-sim/parley/internal/advice"
 )
 
 // The widths of text, in columns.
@@ -156,7 +158,7 @@ func (p *Page) Table(indent string, right []bool, rows [][]string) {
 				if k < len(lines) {
 					part = lines[k]
 				}
-				line += Pad(part, wide[i], i < len(right) && right[i]) + "  "
+				line += Pad(part, max(wide[i], Columns(part)), i < len(right) && right[i]) + "  " // a command can be wider
 			}
 			p.Line(p.Styled(look, strings.TrimRight(line, " ")))
 		}
@@ -179,12 +181,17 @@ func cellOf(row []string, column int) string {
 var flag = regexp.MustCompile(`--[a-z-]*`)
 
 // wrap breaks text into lines of at most width columns, between words if possible. It does not
-// break at a no-break space. It returns at least one line.
+// break at a no-break space, or inside a command. It returns at least one line.
 func wrap(text string, width int) []string {
-	text = flag.ReplaceAllStringFunc(Clean(text), func(s string) string { return strings.ReplaceAll(s, "-", "\u2011") }) // no line ends inside a flag
+	width = max(width, minColumn)
+	return advice.Wrap(Clean(text), width, func(prose string) []string { return wrapProse(prose, width) })
+}
+
+func wrapProse(text string, width int) []string {
+	text = flag.ReplaceAllStringFunc(text, func(s string) string { return strings.ReplaceAll(s, "-", "\u2011") }) // no line ends inside a flag
 	// ansi.Wrap lets a hyphen that stands alone run past the end of a line.
 	text = strings.ReplaceAll(text, " - ", " \u2011 ")
-	lines := strings.Split(ansi.Wrap(text, max(width, minColumn), ""), "\n")
+	lines := strings.Split(ansi.Wrap(text, width, ""), "\n")
 	for i, line := range lines {
 		lines[i] = strings.NewReplacer("\u00a0", " ", "\u2011", "-").Replace(strings.Trim(line, " "))
 	}

@@ -5,14 +5,23 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // wrap breaks words into lines, of which the first has its own width. Unlike a paragraph, it does not break at
-// a hyphen, since ids, dates and the names of files have them. It cuts only a word that no line can hold.
+// a hyphen, since ids, dates and the names of files have them. It cuts only a word that no line can hold, and never a command.
 func wrap(words string, first, rest int) []string {
+	return advice.Wrap(text.Fold(words), rest, func(prose string) []string {
+		lines := wrapProse(prose, first, rest)
+		first = rest
+		return lines
+	})
+}
+
+func wrapProse(words string, first, rest int) []string {
 	lines, room := []string{""}, first
-	for word := range strings.SplitSeq(text.Fold(words), " ") {
+	for word := range strings.SplitSeq(words, " ") {
 		word = strings.ReplaceAll(word, "\u00a0", " ")
 		last := &lines[len(lines)-1]
 		if longer := strings.TrimPrefix(*last+" "+word, " "); text.Columns(longer) <= room {
