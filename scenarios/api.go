@@ -3,64 +3,173 @@ package scenarios
 import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/edit"
-	"github.com/parley-sim/parley/scenarios/internal/format"
 	"github.com/parley-sim/parley/scenarios/internal/parser"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
 )
 
-// These types are documented, with their fields and methods, in the packages that define them.
-type (
-	Added       = model.Added
-	Answer      = model.Answer
-	Concession  = model.Concession
-	Dating      = model.Dating
-	Document    = parser.Document
-	DrawKey     = model.DrawKey
-	Edit        = edit.Edit
-	Errors      = model.Errors
-	Expectation = model.Expectation
-	Fault       = model.Fault
-	FaultKind   = model.FaultKind
-	Join        = model.Join
-	Link        = model.Link
-	Machines    = model.Machines
-	News        = model.News
-	Notation    = model.Notation
-	Party       = model.Party
-	Places      = edit.Places
-	Plan        = model.Plan
-	Policy      = model.Policy
-	Position    = model.Position
-	Problem     = model.Problem
-	RaftClaim   = model.RaftClaim
-	Range       = model.Range
-	Requirement = model.Requirement
-	Scenario    = model.Scenario
-	Score       = model.Score
-	Span        = model.Span
-	Step        = model.Step
-	Tally       = model.Tally
-	Unread      = model.Unread
-	Unsure      = model.Unsure
-	Wording     = model.Wording
-	Words       = parser.Words
-	Written     = edit.Written
+// Added is a step of the script that is not in the file.
+// See [model.Added] for its fields.
+type Added = model.Added
+
+// Answer is a policy's reply.
+// See [model.Answer] for its values.
+type Answer = model.Answer
+
+// Concession is the time-dependent tactic of Faratin, Sierra and Jennings, "Negotiation decision functions for
+// autonomous agents" (Robotics and Autonomous Systems 24, 1998).
+// See [model.Concession] for its fields.
+type Concession = model.Concession
+
+// Dating says which times in a file are dates.
+// See [model.Dating] for its values.
+type Dating = model.Dating
+
+// Document is a YAML text or a part of it, with aliases resolved and without quotes.
+// See [model.Document] for its fields.
+type Document = model.Document
+
+// DrawKey is what the random times of a step depend on, besides the seed.
+// See [model.DrawKey] for its fields.
+type DrawKey = model.DrawKey
+
+// Edit changes one place of a file's text.
+// See [edit.Edit] for its fields.
+type Edit = edit.Edit
+
+// Errors is an error that lists what is wrong with a file, in the order of the file.
+// See [model.Errors] for its fields and methods.
+type Errors = model.Errors
+
+// Expectation is a result that the run should have.
+// See [model.Expectation] for its fields and methods.
+type Expectation = model.Expectation
+
+// Fault is something that the script does to the capitals' machines or to the links between them.
+// See [model.Fault] for its fields and methods.
+type Fault = model.Fault
+
+// FaultKind names a fault.
+// See [model.FaultKind] for its values and methods.
+type FaultKind = model.FaultKind
+
+// Join is a pledge that a capital makes by itself, without a step of the script.
+// See [model.Join] for its fields.
+type Join = model.Join
+
+// Link carries messages from one capital to another, in one direction.
+// See [model.Link] for its fields.
+type Link = model.Link
+
+// Machines are Raft's settings for a scenario.
+// See [model.Machines] for its fields.
+type Machines = model.Machines
+
+// News is something that the players of a class learn during the talks.
+// See [model.News] for its fields.
+type News = model.News
+
+// Notation is a way to write a point in time.
+// See [model.Notation] for its values.
+type Notation = model.Notation
+
+// Party says how a capital decides and what it wants.
+// See [model.Party] for its fields and methods.
+type Party = model.Party
+
+// Places is the text of a scenario file, with the position of each part.
+// See [edit.Places] for its methods.
+type Places = edit.Places
+
+// Plan is a text that the capitals can propose.
+// See [model.Plan] for its fields and methods.
+type Plan = model.Plan
+
+// Policy says how a capital answers a plan if the script does not say it.
+// See [model.Policy] for its fields and methods.
+type Policy = model.Policy
+
+// Position is a line and a column of a file, both counted from 1.
+// See [model.Position] for its fields.
+type Position = model.Position
+
+// Problem is an error in a file, or a warning.
+// See [model.Problem] for its fields and methods.
+type Problem = model.Problem
+
+// RaftClaim is an expectation about what parley log shows.
+// See [model.RaftClaim] for its fields and methods.
+type RaftClaim = model.RaftClaim
+
+// Range is a range of numbers.
+// See [model.Range] for its fields.
+type Range = model.Range
+
+// Requirement is a condition that every deal must meet.
+// See [model.Requirement] for its fields.
+type Requirement = model.Requirement
+
+// Scenario is a checked scenario file.
+// See [model.Scenario] for its fields and methods.
+type Scenario = model.Scenario
+
+// Score is what one value of a term is worth to a capital.
+// See [model.Score] for its fields.
+type Score = model.Score
+
+// Span is a duration of scenario time.
+// See [model.Span] for its fields and methods.
+type Span = model.Span
+
+// Step is one line of the script.
+// See [model.Step] for its fields and methods.
+type Step = model.Step
+
+// Tally says how many capitals have given each answer in a vote.
+// See [model.Tally] for its fields and methods.
+type Tally = model.Tally
+
+// Unread is something that may be a limit, and that only its author's words hold.
+// See [model.Unread] for its fields.
+type Unread = model.Unread
+
+// Unsure marks what the author of a scenario doubts about a capital.
+// See [model.Unsure] for its fields.
+type Unsure = model.Unsure
+
+// Wording is the language of an article, which documents print.
+// See [model.Wording] for its fields.
+type Wording = model.Wording
+
+// Written says how a file writes a value.
+// See [edit.Written] for its fields.
+type Written = edit.Written
+
+// The values of [Answer]. See [model.Answer] for their meanings.
+const (
+	AnswerAbstain = model.AnswerAbstain
+	AnswerConsent = model.AnswerConsent
+	AnswerObject  = model.AnswerObject
+	AnswerSilence = model.AnswerSilence
 )
 
-// These constants are documented in the packages that define them.
+// The values of [Notation]. See [model.Notation] for their meanings.
 const (
-	AnswerAbstain  = model.AnswerAbstain
-	AnswerConsent  = model.AnswerConsent
-	AnswerObject   = model.AnswerObject
-	AnswerSilence  = model.AnswerSilence
-	AsDate         = model.AsDate
-	AsDay          = model.AsDay
-	AsOffset       = model.AsOffset
-	Dates          = model.Dates
-	DayNumbers     = model.DayNumbers
-	Everyone       = model.Everyone
-	Failed         = model.Failed
+	AsOffset = model.AsOffset
+	AsDay    = model.AsDay
+	AsDate   = model.AsDate
+)
+
+// The values of [Dating]. See [model.Dating] for their meanings.
+const (
+	DayNumbers = model.DayNumbers
+	StartDate  = model.StartDate
+	Dates      = model.Dates
+)
+
+// The values of [FaultKind]. See [model.FaultKind] for their meanings.
+const (
 	FaultChair     = model.FaultChair
 	FaultCrash     = model.FaultCrash
 	FaultCut       = model.FaultCut
@@ -74,12 +183,26 @@ const (
 	FaultSlow      = model.FaultSlow
 	FaultTimeout   = model.FaultTimeout
 	FaultWipe      = model.FaultWipe
-	Leader         = model.Leader
-	MaxDraftDeals  = model.MaxDraftDeals
-	MaxSize        = syntax.MaxSize
-	RaftPatience   = model.RaftPatience
-	StartDate      = model.StartDate
 )
+
+// Everyone is the name of a group that every scenario has: all capitals except observers.
+const Everyone = model.Everyone
+
+// Failed is no outcome of a plan. An [Expectation] has it for vetoed, rejected, lapsed or withdrawn.
+const Failed = model.Failed
+
+// Leader stands in a [Fault] for whoever leads when the fault happens, unless a capital has this id.
+const Leader = model.Leader
+
+// MaxDraftDeals is the number of deals up to which a capital that bargains surely finds its best
+// draft. With more, it may have to stop early, and offers the best that it has found.
+const MaxDraftDeals = model.MaxDraftDeals
+
+// MaxSize limits the size of a file, in bytes.
+const MaxSize = syntax.MaxSize
+
+// RaftPatience is how long a simulated machine waits for the answer to a request of Raft.
+const RaftPatience = model.RaftPatience
 
 // CapitalName returns the name of a capital that is given only as a word: "Tel Aviv" for tel-aviv.
 func CapitalName(word string) string { return parser.CapitalName(word) }
@@ -87,9 +210,6 @@ func CapitalName(word string) string { return parser.CapitalName(word) }
 // DiffersInSign reports whether a word has the same derived id as a name, but other signs: "Plan C" and "Plan C+".
 // The derived id itself, plan-c, counts as the name, unless the signs are all that it changes, as with c and c+.
 func DiffersInSign(word, name string) bool { return parser.DiffersInSign(word, name) }
-
-// ErrUndeclared marks an error of [Words] that says how the scenario's file can allow a value.
-var ErrUndeclared = parser.ErrUndeclared
 
 // FoldWarnings keeps only the first of the warnings that give the same advice.
 // Its [Problem.String] then names the lines of all of them.
@@ -118,13 +238,6 @@ func MatchKey(word string) string { return parser.MatchKey(word) }
 // comes before a similar spelling. A look-alike with the opposite meaning (veto for vote, bound for
 // unbound) is not suggested.
 func Nearest(written string, known []string) string { return syntax.Nearest(written, known) }
-
-// NewWords returns Words for a negotiation with this charter and these plans. The parameter
-// "reports" has the texts of earlier reports of violations: a capital that confirms a report gives
-// the text of this report.
-func NewWords(charter *terms.Charter, plans []Plan, reports ...string) *Words {
-	return parser.NewWords(charter, plans, reports...)
-}
 
 // NotationOf returns the notation in which a time is meant.
 func NotationOf(written string) Notation { return parser.NotationOf(written) }
@@ -208,25 +321,31 @@ func StepKeys(verb string) []string { return syntax.StepKeys(verb) }
 // TallyOf counts the answers of a vote.
 func TallyOf(t *terms.Tally) *Tally { return parser.TallyOf(t) }
 
+// UnderCharter returns the scenario with the text src for a stored charter, which can be nil. That is s itself,
+// unless only [ParseEarlier] gives the terms the kinds that they have there.
+func UnderCharter(s *Scenario, stored *terms.Charter, src []byte) *Scenario {
+	return parser.UnderCharter(s, stored, src)
+}
+
 // WithID returns the text of a valid file so that it has its id under any name. No line moves.
 func WithID(src []byte, id string) []byte { return edit.WithID(src, id) }
 
 // WriteNumber writes a number so that it has one meaning in a file: 2.125 as "2.1250".
-func WriteNumber(n terms.Number) string { return format.WriteNumber(n) }
+func WriteNumber(n terms.Number) string { return spelling.WriteNumber(n) }
 
 // WriteRule writes a rule in the form of a scenario file, such as "{yes: 5}".
-func WriteRule(r terms.Rule) string { return format.WriteRule(r) }
+func WriteRule(r terms.Rule) string { return spelling.WriteRule(r) }
 
 // WriteTest writes what stands after the name of the term in a test: un, [un, nato], ">= 30d" or
 // {set: true}. A file has no form for [terms.OpNot] with several values, or with a set.
-func WriteTest(t terms.Test) string { return format.WriteTest(t) }
+func WriteTest(t terms.Test) string { return spelling.WriteTest(t) }
 
 // WriteTests writes a red line or a need: {force: un, troops: ">= 5000"}.
-func WriteTests(all []terms.Test) string { return format.WriteTests(all) }
+func WriteTests(all []terms.Test) string { return spelling.WriteTests(all) }
 
 // WriteText writes an id, a key, an option or a title for a scenario file, in quotes if it would
 // otherwise be read as something else.
-func WriteText(s string) string { return format.WriteText(s) }
+func WriteText(s string) string { return spelling.WriteText(s) }
 
 // WriteValue writes the value of a term for a scenario file: un, "UN, then NATO", 30d, [london, paris].
-func WriteValue(v terms.Value) string { return format.WriteValue(v) }
+func WriteValue(v terms.Value) string { return spelling.WriteValue(v) }

@@ -1,5 +1,9 @@
-// Package sim plays a scenario, and reports what was agreed and why. After each event it usually
-// waits until the machines are idle. Then it asks the policies of the capitals for their moves.
+// Package sim plays a scenario, and reports what was agreed and why. Read a file with [scenarios.Parse], and pass
+// the result to [Play]. The [Report] has the record, the outcome of each plan and the result of each expectation.
+// To print it, use package report.
+//
+// After each event, the runner usually waits until the machines are idle. Then it asks the policies of the
+// capitals for their moves.
 //
 // A run has two clocks. Scenario time is the date and time in the negotiation. Raft time is the
 // time that the machines take, for example to elect a leader.

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/parser"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -80,7 +79,7 @@ func oneStep(written string) (string, *model.Problem) {
 func lacksOnlyTime(step *syntax.Node) bool {
 	fits := func(verb string) bool {
 		isKnown := func(e syntax.Entry) bool { return syntax.IsAmong(e.Key, syntax.WrittenKeysOfVerb(verb)) }
-		return step.HasField(verb) && lists.Every(step.Entries, isKnown)
+		return step.HasField(verb) && syntax.Every(step.Entries, isKnown)
 	}
 	return parser.IsUntimed(step) && slices.ContainsFunc(syntax.Verbs(), fits)
 }
@@ -110,7 +109,7 @@ func (a *adder) parse() (*model.Scenario, []byte, error) {
 		return nil, nil, err
 	}
 	s.SetAdded(added)
-	s.Warnings = slices.DeleteFunc(a.relocated(s.Warnings, edited, added), func(w model.Problem) bool { return syntax.IsInside(w.Path, "expect") })
+	s.Warnings = slices.DeleteFunc(a.relocated(s.Warnings, edited, added), func(w model.Problem) bool { return syntax.IsPathInside(w.Path, "expect") })
 	return s, []byte(text), nil
 }
 
@@ -151,7 +150,7 @@ func (a *adder) relocated(problems []model.Problem, edited *Places, added []mode
 	lines := model.Scenario{Added: added}
 	for i := range problems {
 		p := &problems[i]
-		n := slices.IndexFunc(added, func(x model.Added) bool { return syntax.IsInside(p.Path, fmt.Sprintf("script[%d]", x.Index)) })
+		n := slices.IndexFunc(added, func(x model.Added) bool { return syntax.IsPathInside(p.Path, fmt.Sprintf("script[%d]", x.Index)) })
 		if n < 0 { // a plan that an added step defines
 			n = slices.IndexFunc(added, func(x model.Added) bool { return x.Line != 0 && x.Line == p.Pos.Line })
 		}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/parley-sim/parley/scenarios/internal/format"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 )
 
@@ -49,7 +49,7 @@ func (l *Places) editedCapitals(edits []Edit) (string, error) {
 			e.Path = item
 			return l.editedAsWritten([]Edit{e})
 		case e.Values[0] == "{}" && l.node(item...) == nil:
-			e.Values = []string{format.WriteText(e.Path[1])}
+			e.Values = []string{spelling.WriteText(e.Path[1])}
 			e.Path = []string{"capitals", strconv.Itoa(len(capitals.Entries))}
 			return l.editedAsWritten([]Edit{e})
 		}

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/scenarios/internal/format"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 )
 
@@ -33,7 +33,7 @@ func (l differ) mappingEdits(path []string, from, to *syntax.Node) (edits []Edit
 			edits = append(edits, l.valueEdits(below(path, e.Key), old, e)...)
 			continue
 		}
-		added := Edit{Path: below(path, format.WriteText(e.Key)), Values: []string{e.Value.AsTyped()}, Last: i > 0, Alone: true}
+		added := Edit{Path: below(path, spelling.WriteText(e.Key)), Values: []string{e.Value.AsTyped()}, Last: i > 0, Alone: true}
 		edits = append(edits, added)
 	}
 	for _, key := range from.KeysNotIn(to) {

@@ -9,9 +9,8 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/textfile"
-	"github.com/parley-sim/parley/scenarios/internal/format"
 	"github.com/parley-sim/parley/scenarios/internal/lazy"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/internal/yamltree"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -60,7 +59,7 @@ func (l *Places) Edited(edits ...Edit) (string, error) {
 	if l == nil || l.root == nil {
 		return "", errors.New("cannot edit a missing or unreadable file")
 	}
-	if l.implied != nil && !lists.Every(edits, isOfHeading) {
+	if l.implied != nil && !syntax.Every(edits, isOfHeading) {
 		return l.editedKeepingMeaning(edits)
 	}
 	if slices.ContainsFunc(edits, l.isOfListedCapital) {
@@ -295,7 +294,7 @@ func WithID(src []byte, id string) []byte {
 	if _, has := places.At("scenario"); has {
 		return src
 	}
-	text, err := places.Edited(Edit{Path: []string{"scenario"}, Values: []string{format.WriteText(id)}, Last: true})
+	text, err := places.Edited(Edit{Path: []string{"scenario"}, Values: []string{spelling.WriteText(id)}, Last: true})
 	if err != nil {
 		return src
 	}

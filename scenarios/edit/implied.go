@@ -48,7 +48,7 @@ func (l *Places) readShort() *impliedParts {
 	if slices.ContainsFunc(l.root.Steps(), func(e syntax.Entry) bool { return parser.IsUntimed(e.Value) }) {
 		f.times = (*l.parsed)().Times
 	}
-	f.long = parser.WithTimes(f.untimed.Root, f.times)
+	f.long = parser.WithImpliedTimes(f.untimed.Root, f.times)
 	f.long = parser.WithLongExpectations(f.long, func(key string) bool { return (*l.parsed)().IsTermName(key) })
 	if f.long == l.root {
 		return nil
@@ -217,7 +217,7 @@ func (f *impliedParts) expanded(x expansion, edits []Edit) *syntax.Node {
 		}
 	}
 	staysImplied := func(t parser.ImpliedTime) bool { return x&cmp.Or(partOf[t.Step], ofOtherTimes) == 0 }
-	return parser.WithTimes(root, slices.DeleteFunc(slices.Clone(f.times), staysImplied))
+	return parser.WithImpliedTimes(root, slices.DeleteFunc(slices.Clone(f.times), staysImplied))
 }
 
 // inPlans redirects the edits of a plan's keys in its proposal to the plan, where the long form has them.

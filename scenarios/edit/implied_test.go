@@ -61,7 +61,7 @@ func TestAShortFileMeansItsLongFormAfterAnyEdits(t *testing.T) {
 }
 
 func TestAnEditWritesOutOnlyWhatItMust(t *testing.T) {
-	file := testutil.TwinFile("script: | - {propose: p, set: {x: 1}, by: a} | - {crash: a} | - {crash: b} | - {crash: c} | expect: open")
+	file := testutil.FileOfParts("script: | - {propose: p, set: {x: 1}, by: a} | - {crash: a} | - {crash: b} | - {crash: c} | expect: open")
 	for change, x := range map[string][2]string{
 		"plans p terms x=2": {"x: 1", "x: 2"},
 		"script 0 set x=2":  {"x: 1", "x: 2"},
@@ -82,9 +82,9 @@ func TestAnEditKeepsWhatTheTextImplied(t *testing.T) {
 		{"format: 1 | script: | - propose: p |   by: a |   set: |     x: 1,000,000", "plans p notice=1d",
 			"format: 1 | script: [{propose: p, by: a}] | plans: {p: {terms: {x: 1000000}, notice: 1d}}"},
 	} {
-		got := testutil.MeaningOf(t, mustEdit(t, edit.Locate("", []byte(testutil.TwinFile(x[0]))), editOf(x[1])))
+		got := testutil.MeaningOf(t, mustEdit(t, edit.Locate("", []byte(testutil.FileOfParts(x[0]))), editOf(x[1])))
 		const inferred = `"InfersTerms":true,`
-		testutil.CheckEqual(t, x[0], strings.Replace(got, inferred, "", 1), strings.Replace(testutil.MeaningOf(t, testutil.TwinFile(x[2])), inferred, "", 1))
+		testutil.CheckEqual(t, x[0], strings.Replace(got, inferred, "", 1), strings.Replace(testutil.MeaningOf(t, testutil.FileOfParts(x[2])), inferred, "", 1))
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios/edit"
-	"github.com/parley-sim/parley/scenarios/internal/format"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/testutil"
 )
 
@@ -35,13 +35,13 @@ func TestValuesGiveTheKind(t *testing.T) {
 		for v := range strings.SplitSeq(values, "|") {
 			texts = append(texts, "{x: "+v+"}")
 		}
-		file := testutil.WithTexts(texts...)
-		s := testutil.Cured(t, file)
-		if got := format.Declaration(s.Charter.Terms); got != "{x: {"+want+"}}" {
+		file := testutil.FileWithPlans(texts...)
+		s := testutil.ParseAfterHints(t, file)
+		if got := spelling.WriteDeclaration(s.Charter.Terms); got != "{x: {"+want+"}}" {
 			t.Errorf("%s: got %s, want %s", values, got, want)
 		}
 		declared, err := edit.Locate("", []byte(file)).EditedAfterDeclaration(nil)
-		if long := testutil.Cured(t, declared); err != nil || !reflect.DeepEqual([]any{long.Charter, long.Plans}, []any{s.Charter, s.Plans}) {
+		if long := testutil.ParseAfterHints(t, declared); err != nil || !reflect.DeepEqual([]any{long.Charter, long.Plans}, []any{s.Charter, s.Plans}) {
 			t.Errorf("%s: the declaration has another meaning (%v):\n%s", values, err, declared)
 		}
 	}

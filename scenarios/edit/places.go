@@ -6,7 +6,6 @@ import (
 	"sync"
 
 	"github.com/parley-sim/parley/node/textfile"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/parser"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -63,7 +62,7 @@ func (l *Places) Keys(path ...string) []string {
 		return nil
 	}
 	l = l.long()
-	return lists.NamesOf(l.node(l.writtenPath(path)...).Entries, func(e *syntax.Entry) string { return e.Key })
+	return syntax.NamesOf(l.node(l.writtenPath(path)...).Entries, func(e *syntax.Entry) string { return e.Key })
 }
 
 // Written says how a file writes a value.

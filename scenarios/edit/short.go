@@ -7,9 +7,8 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/parser"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 )
 
@@ -77,7 +76,7 @@ func leadsToText(path []string) bool {
 }
 
 // termAt returns the inferred term to whose value a path leads, or nil.
-func (l *Places) termAt(path []string) *parser.Inferred {
+func (l *Places) termAt(path []string) *parser.InferredTerm {
 	if len(path) != 4 || !leadsToText(path) {
 		return nil
 	}
@@ -85,7 +84,7 @@ func (l *Places) termAt(path []string) *parser.Inferred {
 }
 
 // keyOfTerm returns the key under which a text has a term, or would have it. In a list that is an index.
-func (l *Places) keyOfTerm(text *syntax.Node, t *parser.Inferred) string {
+func (l *Places) keyOfTerm(text *syntax.Node, t *parser.InferredTerm) string {
 	if text == nil {
 		return t.Name()
 	}
@@ -133,7 +132,7 @@ func (l *Places) asWritten(edits []Edit) (all []Edit) {
 			lists[parent] = append(lists[parent], e)
 		case t != nil:
 			if !parent.HasKey(e.Path[last]) {
-				e.Path[last] = format.WriteText(e.Path[last])
+				e.Path[last] = spelling.WriteText(e.Path[last])
 			}
 			all = append(all, withUnitOf(t, e))
 		case isRule && parent.HasKey("veto"):
@@ -152,14 +151,14 @@ func (l *Places) asWritten(edits []Edit) (all []Edit) {
 }
 
 // withUnitOf adds the unit to a new number, since only the values say what a term counts.
-func withUnitOf(t *parser.Inferred, e Edit) Edit {
+func withUnitOf(t *parser.InferredTerm, e Edit) Edit {
 	if len(e.Values) != 1 || t.Unit == "" {
 		return e
 	}
 	if _, err := syntax.ReadNumber(e.Values[0]); err == nil {
 		amount := e.Values[0] + " " + t.Unit
 		if strings.ContainsAny(amount, ",:#[]{}") { // only then, since quotes would make words of it
-			amount = format.WriteText(amount)
+			amount = spelling.WriteText(amount)
 		}
 		e.Values = []string{amount}
 	}
@@ -184,9 +183,9 @@ func (l *Places) editSentences(sentences *syntax.Node, edits []Edit) Edit {
 		all[i].value = nestedYAML(nil, e.Values)
 	}
 	all = slices.DeleteFunc(all, func(s setting) bool { return s.value == "" })
-	written := format.WriteList(all, func(s setting) string { return format.WriteText(s.name) })
-	if !lists.Every(all, func(s setting) bool { return s.value == "true" }) {
-		pairs := lists.NamesOf(all, func(s *setting) string { return format.WriteText(s.name) + ": " + s.value })
+	written := spelling.WriteList(all, func(s setting) string { return spelling.WriteText(s.name) })
+	if !syntax.Every(all, func(s setting) bool { return s.value == "true" }) {
+		pairs := syntax.NamesOf(all, func(s *setting) string { return spelling.WriteText(s.name) + ": " + s.value })
 		written = "{" + nestedYAML(nil, pairs) + "}"
 	}
 	return Edit{Path: edits[0].Path[:3], Values: []string{written}, Alone: edits[0].Alone, KeepComments: true}
@@ -201,7 +200,7 @@ func (l *Places) ruleAndVeto(rule Edit, long []string) []Edit {
 	last := len(now) - 1
 	keepsVeto := last > 0 && len(old) == len(now) && now[last].Kind == terms.RuleNoObjectionFrom
 	if keepsVeto && reflect.DeepEqual(old[:last], now[:last]) {
-		veto.Values = []string{format.WriteList(now[last].Capitals, format.WriteText)}
+		veto.Values = []string{spelling.WriteList(now[last].Capitals, spelling.WriteText)}
 		return []Edit{veto}
 	}
 	if keepsVeto && last == 1 && reflect.DeepEqual(old[last], now[last]) {

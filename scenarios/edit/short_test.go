@@ -21,8 +21,8 @@ func TestAnEditWritesNoMoreThanItMust(t *testing.T) {
 		{withLimit, "capitals south name", "S", "{monitors: UN}}}, south: {name: S}, isle: {}}"},
 		{withVeto, rule, "{yes: 2}", "rule: {yes: 2}, decides: at-close, window"},
 		{withLimit, "plans truce terms monitors", "None", "\nterms: {buffer: {quantity: 10..20, unit: km}, monitors: {choice: [UN, None]}}"},
-		{testutil.WithTexts("[A b, A b!]", "[C d]"), "plans p1 terms a-b-2", "true", `[C d, "A b!"]`},
-		{testutil.WithTexts("[A b]", "{x: 1 km}"), "plans p0 terms x", "1", "{A b: true, x: 1 km}"},
+		{testutil.FileWithPlans("[A b, A b!]", "[C d]"), "plans p1 terms a-b-2", "true", `[C d, "A b!"]`},
+		{testutil.FileWithPlans("[A b]", "{x: 1 km}"), "plans p0 terms x", "1", "{A b: true, x: 1 km}"},
 	} {
 		got, err := edit.Locate("", []byte(x[0])).Edited(edit.Edit{Path: strings.Fields(x[1]), Values: []string{x[2]}})
 		if err != nil || !strings.Contains(got, x[3]) {
@@ -46,7 +46,7 @@ func TestALongPathLeadsToTheShortForm(t *testing.T) {
 
 func TestAVetoIsOneMoreKeyOfItsRule(t *testing.T) {
 	for rule, want := range map[string]int{"{yes: 1, quorum: 2}": 3, "{all: [{yes: 1}, {quorum: 2}]}": 2} {
-		s := testutil.Cured(t, strings.Replace(testutil.ShortFile, "majority", rule+", veto: north", 1))
+		s := testutil.ParseAfterHints(t, strings.Replace(testutil.ShortFile, "majority", rule+", veto: north", 1))
 		if got := s.Charter.Procedures[0].Stages[0].Rule; len(got.Rules) != want {
 			t.Errorf("%s: got %s, want %d clauses", rule, got, want)
 		}

@@ -11,14 +11,14 @@ import (
 const MaxDraftDeals = 1_000_000
 
 // Bargains reports whether a capital of the scenario bargains: see [Policy].
-func (s *Scenario) Bargains() bool { return slices.ContainsFunc(s.Parties, Party.Bargains) }
+func (s *Scenario) Bargains() bool { return slices.ContainsFunc(s.Parties, Party.bargains) }
 
-func (p Party) Bargains() bool { return p.Policy != nil && p.Policy.Bargains }
+func (p Party) bargains() bool { return p.Policy != nil && p.Policy.Bargains }
 
 // CountsPoints reports whether the capital's scores decide its votes: it also has a walk-away, concedes or bargains.
 func (p *Party) CountsPoints() bool {
 	concedes := p.Policy != nil && p.Policy.Concession != nil
-	return len(p.Scores) > 0 && (p.WalkAway != nil || concedes || p.Bargains())
+	return len(p.Scores) > 0 && (p.WalkAway != nil || concedes || p.bargains())
 }
 
 // OpenedByBargainer returns the plan that a capital that bargains proposes by itself: the first

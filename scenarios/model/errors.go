@@ -8,7 +8,6 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 )
 
@@ -21,19 +20,16 @@ type Errors struct {
 // Error writes every problem with its place, its line and a caret under the column. If a step or
 // an expectation is unknown, its part of the [github.com/parley-sim/parley/scenarios.CheatSheet] follows.
 func (e *Errors) Error() string {
-	parts := lists.NamesOf(e.Problems, func(p *Problem) string { return p.String() })
+	var parts []string
+	var topics []message.SheetTopic
+	for _, p := range e.Problems {
+		parts = append(parts, p.String())
+		topics = append(topics, p.Detail.Topic)
+	}
 	if e.More {
 		parts = append(parts, "too many errors; fix these to see the rest")
 	}
-	return strings.Join(parts, "\n") + SheetFor(e.Problems)
-}
-
-// Summary returns the path of the key, and what is wrong.
-func (p *Problem) Summary() string {
-	if p.Path == "" {
-		return p.Text
-	}
-	return p.Path + ": " + p.Text
+	return strings.Join(parts, "\n") + message.SheetFor(topics...)
 }
 
 // String writes the problem as
@@ -43,8 +39,8 @@ func (p *Problem) Summary() string {
 //	        ^
 //	    did you mean moscow?
 func (p Problem) String() string {
-	p.Text = cmp.Or(p.Headline, p.Text)
-	text := fmt.Sprintf("%s:%d:%d: %s", p.File, p.Pos.Line, p.Pos.Column, p.Summary())
+	p.Text = cmp.Or(p.Detail.Headline, p.Text)
+	text := fmt.Sprintf("%s:%d:%d: %s", p.File, p.Pos.Line, p.Pos.Column, message.WithPath(p.Path, p.Text))
 	if line, caret := p.excerpt(); line != "" {
 		text += "\n    " + line + "\n    " + caret
 	}
@@ -54,7 +50,7 @@ func (p Problem) String() string {
 	if p.Corrected != "" {
 		text += "\n    write: " + p.Corrected
 	}
-	return text + p.Footer
+	return text + p.Detail.Footer
 }
 
 // excerpt returns the part of the line around the column, and the line below it with a caret under
@@ -88,7 +84,7 @@ func (p *Problem) excerpt() (line, caret string) {
 // FoldWarnings keeps only the first of the warnings that give the same advice.
 // Its [Problem.String] then names the lines of all of them.
 func FoldWarnings(all []Problem) (folded []Problem) {
-	keyOf := func(p Problem) [3]string { return [3]string{p.File, cmp.Or(p.Advice, p.Text), p.Hint} }
+	keyOf := func(p Problem) [3]string { return [3]string{p.File, cmp.Or(p.Detail.Advice, p.Text), p.Hint} }
 	linesOf := map[[3]string][]string{}
 	for _, p := range all {
 		key := keyOf(p)
@@ -101,28 +97,10 @@ func FoldWarnings(all []Problem) (folded []Problem) {
 		places := linesOf[keyOf(p)]
 		switch lines := slices.Compact(places); {
 		case len(lines) > 1:
-			folded[i].Footer += "\n    this advice applies to lines " + strings.Join(lines, ", ")
+			folded[i].Detail.Footer += "\n    this advice applies to lines " + strings.Join(lines, ", ")
 		case len(places) > 1:
-			folded[i].Footer += fmt.Sprintf("\n    this advice applies to %d places on this line", len(places))
+			folded[i].Detail.Footer += fmt.Sprintf("\n    this advice applies to %d places on this line", len(places))
 		}
 	}
 	return folded
-}
-
-// SheetFor returns the sections that some problems need, each once, or "".
-func SheetFor(problems []Problem) string {
-	sections := strings.Split(strings.TrimSpace(message.Sheet), "\n\n")
-	var shown []string
-	for _, section := range sections {
-		name, _, _ := strings.Cut(section, " ")
-		topic, hasTopic := message.SheetTopics[name]
-		if hasTopic && slices.ContainsFunc(problems, func(p Problem) bool { return p.Topic == topic }) {
-			shown = append(shown, section)
-		}
-	}
-	if shown == nil {
-		return ""
-	}
-	shown = append(shown, sections[len(sections)-1])
-	return "\n\nFrom \"parley help scenario\":\n\n" + strings.Join(shown, "\n\n")
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/internal/message"
+	"github.com/parley-sim/parley/scenarios/internal/shared"
 )
 
 // Tally says how many capitals have given each answer in a vote. A nil number stands for any.
@@ -39,13 +40,10 @@ func (t *Tally) String() string {
 // Failed is no outcome of a plan. An [Expectation] has it for vetoed, rejected, lapsed or withdrawn.
 const Failed terms.Outcome = "failed"
 
-// Failures has the outcomes for which Failed stands.
-var Failures = []terms.Outcome{terms.Vetoed, terms.Rejected, terms.Lapsed, terms.Withdrawn}
-
 // Allows reports whether the plan of the expectation may have this outcome.
 func (e *Expectation) Allows(outcome terms.Outcome) bool {
 	if e.Outcome == Failed {
-		return slices.Contains(Failures, outcome)
+		return slices.Contains(shared.FailedOutcomes, outcome)
 	}
 	return e.Outcome == "" || e.Outcome == outcome
 }

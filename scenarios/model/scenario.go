@@ -7,86 +7,10 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
-	"github.com/parley-sim/parley/scenarios/internal/hook"
 	"github.com/parley-sim/parley/scenarios/internal/message"
+	"github.com/parley-sim/parley/scenarios/internal/shared"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 )
-
-// BlankDeclaration writes the key "terms" for inferred terms, with placeholders for numbers and lengths.
-// All parties read a declaration, so it must suggest no number of a private limit.
-func (s *Scenario) BlankDeclaration() string {
-	return "terms: " + format.DeclarationWith(s.Charter.Terms, func(t *terms.Term) string {
-		switch t.Kind {
-		case terms.KindQuantity:
-			return "LOW..HIGH"
-		case terms.KindDuration:
-			return strings.TrimSuffix(format.AllowedValues(t), "]") + ", OTHER]"
-		}
-		return format.AllowedValues(t)
-	})
-}
-
-// Everyone is the name of a group that every scenario has: all capitals except observers.
-const Everyone = "everyone"
-
-// Under returns the scenario with the text src for a stored charter, which can be nil. That is s itself, unless
-// only [github.com/parley-sim/parley/scenarios.ParseEarlier] gives the terms the kinds that they have there.
-func (s *Scenario) Under(stored *terms.Charter, src []byte) *Scenario {
-	fits := func(s *Scenario) bool {
-		return !slices.ContainsFunc(s.Charter.Terms, func(t terms.Term) bool {
-			other := stored.Term(t.ID)
-			return other != nil && other.Kind != t.Kind
-		})
-	}
-	if stored == nil || fits(s) || hook.ParseEarlier == nil {
-		return s
-	}
-	if earlier, err := hook.ParseEarlier(s.File, src); err == nil && fits(earlier.(*Scenario)) {
-		return earlier.(*Scenario)
-	}
-	return s
-}
-
-// Machines are Raft's settings for a scenario. If the file does not have a setting about snapshots,
-// this setting is the same as for a capital that runs outside a simulation.
-//
-// Raft time is the time on the clocks of the machines: an election takes some seconds. The time of
-// the scenario is another one, and counts days.
-type Machines struct {
-	TrailingLogs      *uint64       // how many log entries from before a snapshot are kept; nil: as outside a simulation
-	SnapshotThreshold uint64        // a machine makes a snapshot after this number of new log entries; 0: as outside a simulation
-	SnapshotInterval  time.Duration // the shortest time between two checks whether a snapshot is due, in Raft time; 0: as outside a simulation
-	SettleWithin      time.Duration // the longest time that the run waits until the machines are idle, in Raft time; 0: a minute
-}
-
-// Wording is the language of an article, which documents print. A run ignores it.
-type Wording struct {
-	Test terms.Test // the term, and the values for which the wording stands
-	Text string     // "{value}" in it stands for the value
-}
-
-// WordingOf returns the language of an article with one value, or "" if the file gives none. label
-// is the value in words.
-func (s *Scenario) WordingOf(x terms.Setting, label string) string {
-	for _, w := range s.Wordings {
-		if w.Test.Term == x.Term && w.Test.Holds([]terms.Setting{x}) {
-			return strings.ReplaceAll(w.Text, "{value}", label)
-		}
-	}
-	return ""
-}
-
-// Name returns the plan's id or, if that lacks a sign of the name in the file, this name: Plan C+ for plan-c.
-func (p *Plan) Name() string { return cmp.Or(p.WrittenName, p.ID) }
-
-// Unread is something that may be a limit, and that only its author's words hold: a cell of a spreadsheet
-// that an import could not read. The mediator's briefing quotes it. Nothing is computed from it.
-type Unread struct {
-	Party   string // the id of the capital that it is about, or ""
-	Term    string // the id of the term, or ""
-	Heading string // what it stood under, such as "Red line"
-	Words   string
-}
 
 // Scenario is a checked scenario file: every name in it is known, every value fits its term, and
 // the members of every stage can meet its rule.
@@ -142,6 +66,72 @@ type Scenario struct {
 	Requirements []Requirement // conditions that every deal must meet, for the analysis of deals, a class, the page of parley edit and capitals that bargain; the vote ignores them
 }
 
+// Under returns the scenario with the text src for a stored charter, which can be nil.
+// It needs the parser: in a program that imports neither package scenarios nor package edit, it always returns s.
+//
+// Deprecated: Use [github.com/parley-sim/parley/scenarios.UnderCharter].
+func (s *Scenario) Under(stored *terms.Charter, src []byte) *Scenario {
+	if shared.UnderCharter == nil {
+		return s
+	}
+	return shared.UnderCharter(s, stored, src).(*Scenario)
+}
+
+// BlankDeclaration writes the key "terms" for inferred terms, with placeholders for numbers and lengths.
+// All parties read a declaration, so it must suggest no number of a private limit.
+func (s *Scenario) BlankDeclaration() string {
+	return "terms: " + spelling.WriteDeclarationWith(s.Charter.Terms, func(t *terms.Term) string {
+		switch t.Kind {
+		case terms.KindQuantity:
+			return "LOW..HIGH"
+		case terms.KindDuration:
+			return strings.TrimSuffix(spelling.WriteAllowedValues(t), "]") + ", OTHER]"
+		}
+		return spelling.WriteAllowedValues(t)
+	})
+}
+
+// Everyone is the name of a group that every scenario has: all capitals except observers.
+const Everyone = "everyone"
+
+// Machines are Raft's settings for a scenario. If the file does not have a setting about snapshots,
+// this setting is the same as for a capital that runs outside a simulation.
+//
+// Raft time is the time on the clocks of the machines: an election takes some seconds. The time of
+// the scenario is another one, and counts days.
+type Machines struct {
+	TrailingLogs      *uint64       // how many log entries from before a snapshot are kept; nil: as outside a simulation
+	SnapshotThreshold uint64        // a machine makes a snapshot after this number of new log entries; 0: as outside a simulation
+	SnapshotInterval  time.Duration // the shortest time between two checks whether a snapshot is due, in Raft time; 0: as outside a simulation
+	SettleWithin      time.Duration // the longest time that the run waits until the machines are idle, in Raft time; 0: a minute
+}
+
+// Wording is the language of an article, which documents print. A run ignores it.
+type Wording struct {
+	Test terms.Test // the term, and the values for which the wording stands
+	Text string     // "{value}" in it stands for the value
+}
+
+// WordingOf returns the language of an article with one value, or "" if the file gives none. label
+// is the value in words.
+func (s *Scenario) WordingOf(x terms.Setting, label string) string {
+	for _, w := range s.Wordings {
+		if w.Test.Term == x.Term && w.Test.Holds([]terms.Setting{x}) {
+			return strings.ReplaceAll(w.Text, "{value}", label)
+		}
+	}
+	return ""
+}
+
+// Unread is something that may be a limit, and that only its author's words hold: a cell of a spreadsheet
+// that an import could not read. The mediator's briefing quotes it. Nothing is computed from it.
+type Unread struct {
+	Party   string // the id of the capital that it is about, or ""
+	Term    string // the id of the term, or ""
+	Heading string // what it stood under, such as "Red line"
+	Words   string
+}
+
 // News is something that the players of a class learn during the talks. A run ignores it.
 type News struct {
 	Text string
@@ -167,8 +157,12 @@ type Plan struct {
 
 	Working bool // a text that the author tries out, and that nobody has tabled; a run treats it like any plan
 
-	WrittenName string `json:"-"` // see [Plan.Name]
+	// WrittenName is only for Parley's own packages. Other programs call [Plan.Name].
+	WrittenName string `json:"-"`
 }
+
+// Name returns the plan's id or, if that lacks a sign of the name in the file, this name: Plan C+ for plan-c.
+func (p *Plan) Name() string { return cmp.Or(p.WrittenName, p.ID) }
 
 // Plan returns the plan with this id, or nil if there is none.
 func (s *Scenario) Plan(id string) *Plan {
@@ -326,12 +320,6 @@ const (
 	FaultTimeout   FaultKind = "timeout"   // machines stand for election at once (Capitals)
 )
 
-// FaultKinds lists all kinds of faults.
-func FaultKinds() []FaultKind {
-	return []FaultKind{FaultCut, FaultIsolate, FaultPartition, FaultSlow, FaultDrop, FaultHeal, FaultHold, FaultRelease,
-		FaultCrash, FaultRestart, FaultWipe, FaultChair, FaultTimeout}
-}
-
 // Repairs reports whether a fault of this kind ends others: heal, release and restart.
 func (k FaultKind) Repairs() bool { return k == FaultHeal || k == FaultRelease || k == FaultRestart }
 
@@ -422,5 +410,6 @@ type Problem struct {
 	// Cosmetic marks a warning that cannot explain any result, so a program need not show it when it plays.
 	Cosmetic bool `json:",omitempty"`
 
-	message.Detail `json:"-"` // for Parley's own packages
+	// Detail is only for Parley's own packages. Its type and its fields can change in any release.
+	Detail message.Detail `json:"-"`
 }

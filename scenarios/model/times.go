@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 )
 
 // String writes the span as a file would: "6h" or "1d..2d".
@@ -33,7 +33,7 @@ func (s *Scenario) WriteTime(since terms.Duration) string { return s.WriteTimeAs
 // WriteTimeAs is like [Scenario.WriteTime], in any notation.
 func (s *Scenario) WriteTimeAs(n Notation, since terms.Duration) string {
 	if n == AsOffset {
-		return format.WriteValue(terms.Span(since))
+		return spelling.WriteValue(terms.Span(since))
 	}
 	zone, at := s.Charter.Zone, s.Start.Add(since)
 	local := zone.Time(at)

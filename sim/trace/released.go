@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -58,7 +59,7 @@ func (run *Run) useItsRules(first bool) error {
 		return nil
 	}
 	charter := record[0].Move.Charter
-	if earlier := run.Scenario.Under(charter, run.Text); earlier != run.Scenario {
+	if earlier := scenarios.UnderCharter(run.Scenario, charter, run.Text); earlier != run.Scenario {
 		for i, step := range run.Scenario.Script {
 			earlier.Script[i].Key = step.Key
 		}

@@ -56,7 +56,7 @@ func found(s *scenarios.Scenario, src []byte, plansOf func(*scenarios.Scenario) 
 // Under returns the scenario with the text src, with its plans as they are proposed under a stored charter, which can be nil.
 func Under(stored *terms.Charter, s *scenarios.Scenario, src []byte) *scenarios.Scenario {
 	if stored == nil || !stored.Rules().HasOpenAgenda() {
-		return s.Under(stored, src)
+		return scenarios.UnderCharter(s, stored, src)
 	}
 	return onto(stored, cmp.Or(scenarios.ParseAgenda(s.File, src), s))
 }

@@ -57,7 +57,10 @@ func movesIn(record []terms.Entry) (all []terms.Move) {
 
 func TestEveryRecordIsWrittenBack(t *testing.T) {
 	var files []string
-	for _, pattern := range []string{"scenarios/*", "scenarios/*/*", "scenarios/*/*/*", "sim/testdata/*", "sim/testdata/*/*"} {
+	for _, pattern := range []string{
+		"scenarios/*", "scenarios/*/*", "scenarios/*/*/*", "sim/testdata/*", "sim/testdata/*/*",
+		"scenarios/internal/parser/testdata/*", "scenarios/internal/parser/testdata/*/*",
+	} {
 		found, _ := filepath.Glob("../../../" + pattern + ".yaml")
 		files = append(files, found...)
 	}

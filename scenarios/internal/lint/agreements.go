@@ -70,7 +70,7 @@ func (p *Linter) lintDuration(d *terms.Draft, v syntax.Value, hasEnd bool) {
 	isOver, isConditional := len(d.LongestOf) > 0, len(d.LongestOf) > 0
 	for _, l := range d.LongestOf {
 		isOver = isOver && l.For.At != 0 && l.For.At <= p.Scenario.Start
-		isConditional = isConditional && l.While != nil && !ContainsNot(l.While) &&
+		isConditional = isConditional && l.While != nil && !HasNegation(l.While) &&
 			!slices.ContainsFunc(d.Requires, func(c terms.Condition) bool { return reflect.DeepEqual(c, *l.While) })
 	}
 	if isOver {
@@ -120,10 +120,10 @@ func (p *Linter) whyNoReplacement(s *model.Step) string {
 	return ""
 }
 
-// ContainsNot reports whether a condition, or a condition inside it, has "not: true". Such a
+// HasNegation reports whether a condition, or a condition inside it, has "not: true". Such a
 // condition can hold before anything has happened.
-func ContainsNot(c *terms.Condition) bool {
-	return c.Not || slices.ContainsFunc(slices.Concat(c.All, c.Any), func(x terms.Condition) bool { return ContainsNot(&x) })
+func HasNegation(c *terms.Condition) bool {
+	return c.Not || slices.ContainsFunc(slices.Concat(c.All, c.Any), func(x terms.Condition) bool { return HasNegation(&x) })
 }
 
 // lintVerifiers warns about a capital that can block reports of its own violations. The parameter b

@@ -7,8 +7,8 @@ import (
 )
 
 func TestAnInheritedEndGetsNoWarning(t *testing.T) {
-	file := testutil.WithTexts("{length: 14d}, lasts: length", "{length: 7d}, based_on: p0") + "script: [{at: 0h, propose: p1, by: isle}]"
-	if warnings := testutil.Cured(t, file).Warnings; len(warnings) > 0 {
+	file := testutil.FileWithPlans("{length: 14d}, lasts: length", "{length: 7d}, based_on: p0") + "script: [{at: 0h, propose: p1, by: isle}]"
+	if warnings := testutil.ParseAfterHints(t, file).Warnings; len(warnings) > 0 {
 		t.Error(warnings)
 	}
 }

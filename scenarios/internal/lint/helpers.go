@@ -11,8 +11,8 @@ import (
 // Forever is the value of the key "lasts" for an agreement without end.
 const Forever = "forever"
 
-// Doers lists the capitals that must do a step of a plan.
-func Doers(plan *model.Plan, step string) (ids []string) {
+// DoersOfStep lists the capitals that must do a step of a plan.
+func DoersOfStep(plan *model.Plan, step string) (ids []string) {
 	for i := range plan.Draft.Steps {
 		if s := &plan.Draft.Steps[i]; s.ID == step {
 			ids = append(ids, s.By)
@@ -45,7 +45,7 @@ func StagesIn(procedure syntax.Value) []syntax.Value {
 	return []syntax.Value{procedure.Only(syntax.KeysOf["stage"])}
 }
 
-// Sets reports whether one of the settings gives the term a value.
-func Sets(settings []terms.Setting, term string) bool {
+// SetsTerm reports whether one of the settings gives the term a value.
+func SetsTerm(settings []terms.Setting, term string) bool {
 	return slices.ContainsFunc(settings, func(s terms.Setting) bool { return s.Term == term })
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 )
 
@@ -65,7 +64,7 @@ func (p *Linter) needsAmendment(step int, c terms.Condition) bool {
 	own := &script[step]
 	plan := p.Scenario.Plan(own.Move.Plan)
 	if c.Test == nil || plan == nil || c.To != "" && c.To != plan.ID {
-		return slices.ContainsFunc(c.All, fails) || len(c.Any) > 0 && lists.Every(c.Any, fails)
+		return slices.ContainsFunc(c.All, fails) || len(c.Any) > 0 && syntax.Every(c.Any, fails)
 	}
 	for i := range script {
 		m, at := script[i].Move, script[i].At
@@ -74,7 +73,7 @@ func (p *Linter) needsAmendment(step int, c terms.Condition) bool {
 		}
 		areTimed := at != nil && own.When == nil && own.Move.Version == 0
 		isLater := areTimed && (at.Min > own.At.Max || at.Min == own.At.Max && i > step)
-		changesTerm := Sets(m.Set, c.Test.Term) || slices.Contains(m.Drop, c.Test.Term)
+		changesTerm := SetsTerm(m.Set, c.Test.Term) || slices.Contains(m.Drop, c.Test.Term)
 		if !isLater && changesTerm && c.Test.Holds(m.Set) {
 			return false
 		}

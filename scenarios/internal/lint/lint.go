@@ -49,15 +49,15 @@ func (p *Linter) Lint(f syntax.Value) {
 			if first, known := p.proposed[s.Move.Plan]; !known || at < first {
 				p.proposed[s.Move.Plan] = at
 			}
-			p.Used[syntax.Child("plans", s.Move.Plan)] = true
+			p.Used[syntax.ChildPath("plans", s.Move.Plan)] = true
 		}
 	}
 	if plan := p.Scenario.OpenedByBargainer(); plan != nil {
-		p.Used[syntax.Child("plans", plan.ID)] = true
+		p.Used[syntax.ChildPath("plans", plan.ID)] = true
 	}
 	for _, e := range p.expectedLeaves() {
 		if e.Not && e.Recorded+e.Refused == "" { // perhaps nobody should propose the plan
-			p.Used[syntax.Child("plans", e.Plan)] = true
+			p.Used[syntax.ChildPath("plans", e.Plan)] = true
 		}
 	}
 	p.lintUnused(f)

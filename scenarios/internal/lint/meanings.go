@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -143,7 +142,7 @@ func (p *Linter) lintSingleValues(key syntax.Value) {
 	hasOne := func(t terms.Term) bool {
 		return len(t.Options)+len(t.Durations) == 1 || t.Kind == terms.KindQuantity && t.Min == t.Max
 	}
-	if all := p.Scenario.Charter.Terms; len(all) > 0 && lists.Every(all, hasOne) {
+	if all := p.Scenario.Charter.Terms; len(all) > 0 && syntax.Every(all, hasOne) {
 		p.Warn(key, "each term has only one value, so there is nothing to bargain over; "+
 			`declare a range or options under the top-level "terms", using {quantity: FROM..TO} or {choice: […]}`)
 	}

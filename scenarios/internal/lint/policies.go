@@ -33,7 +33,7 @@ func (p *Linter) lintNeeds(f syntax.Value) {
 			for j, v := range append(policy.At("needs").AsList(), policy.At("unsure", "needs").AsList()...) {
 				p.AddWork(v.Pos, len(party.Policy.Needs[j])*len(p.settings[plan.ID]))
 				k := slices.IndexFunc(party.Policy.Needs[j], func(t terms.Test) bool {
-					return t.Op != terms.OpSet && !t.Holds(nil) && !Sets(p.settings[plan.ID], t.Term)
+					return t.Op != terms.OpSet && !t.Holds(nil) && !SetsTerm(p.settings[plan.ID], t.Term)
 				})
 				if k >= 0 {
 					problem := fmt.Sprintf("%s needs %q, but plan %q never sets that term, so %[1]s will never consent to it",
@@ -50,7 +50,7 @@ func (p *Linter) lintNeeds(f syntax.Value) {
 // more deals than they can compare.
 func (p *Linter) lintBargains(f syntax.Value) {
 	s := p.Scenario
-	first := slices.IndexFunc(s.Parties, model.Party.Bargains)
+	first := slices.IndexFunc(s.Parties, bargains)
 	if first < 0 {
 		return
 	}
@@ -58,7 +58,7 @@ func (p *Linter) lintBargains(f syntax.Value) {
 	p.lintSingleValues(key)
 	someone := func(lists ...[]string) bool {
 		return slices.ContainsFunc(s.Parties, func(x model.Party) bool {
-			return x.Bargains() && !slices.ContainsFunc(lists, func(l []string) bool { return len(l) > 0 && !slices.Contains(l, x.Capital) })
+			return bargains(x) && !slices.ContainsFunc(lists, func(l []string) bool { return len(l) > 0 && !slices.Contains(l, x.Capital) })
 		})
 	}
 	for i := range s.Plans {
@@ -69,7 +69,7 @@ func (p *Linter) lintBargains(f syntax.Value) {
 			return x.Decides == terms.AtClose || x.Decides.WaitsForAll() && x.Window == 0 && x.Closes == 0
 		})
 		switch {
-		case !p.Used[syntax.Child("plans", plan.ID)]:
+		case !p.Used[syntax.ChildPath("plans", plan.ID)]:
 		case plan == s.OpenedByBargainer() && !someone(proc.Proposers):
 			p.Warn(key,
 				`plan %q is never proposed; add a "propose" step to the script, or set "bargains: true" in a proposer's policy`,
@@ -168,3 +168,5 @@ func excludes(p *model.Policy, x terms.Setting) bool {
 	return slices.ContainsFunc(p.RedLines[:len(p.RedLines)-len(p.Unsure.RedLines)], crosses) ||
 		slices.ContainsFunc(p.Needs[:len(p.Needs)-len(p.Unsure.Needs)], misses)
 }
+
+func bargains(party model.Party) bool { return party.Policy != nil && party.Policy.Bargains }

@@ -15,7 +15,7 @@ func (p *Linter) lintScores(f syntax.Value) {
 	// The capitals that are asked about a used plan, and those that make a move in the script.
 	asked, moves := map[string]bool{}, map[string]bool{}
 	for i := range p.Scenario.Plans {
-		if plan := &p.Scenario.Plans[i]; p.Used[syntax.Child("plans", plan.ID)] {
+		if plan := &p.Scenario.Plans[i]; p.Used[syntax.ChildPath("plans", plan.ID)] {
 			for _, id := range p.askedCapitals(plan) {
 				asked[id] = true
 			}

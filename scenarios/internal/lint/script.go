@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
 	"github.com/parley-sim/parley/scenarios/internal/message"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -57,7 +57,7 @@ func (p *Linter) refusal(m *terms.Move, by []string) string {
 		if m.Verb == terms.VerbDenounce && len(proc.Binds) > 0 {
 			return plan.ID + ` cannot be denounced, because its procedure makes it mandatory with "binds"`
 		}
-		if i := slices.IndexFunc(m.Drop, func(term string) bool { return !Sets(p.settings[plan.ID], term) }); i >= 0 {
+		if i := slices.IndexFunc(m.Drop, func(term string) bool { return !SetsTerm(p.settings[plan.ID], term) }); i >= 0 {
 			return plan.ID + " never sets " + m.Drop[i] + ", so this term cannot be dropped"
 		}
 		allowed = p.allowedCapitals(m, plan, proc)
@@ -96,7 +96,7 @@ func (p *Linter) whyNoVeto(plan *model.Plan, ids []string) string {
 			}
 		}
 		return fmt.Sprintf(`%s; to vote no, use "object: %s"; to allow the veto, add "veto: %s" next to the rule`,
-			why, format.WriteText(plan.ID), format.WriteValue(terms.Set(holders...)))
+			why, spelling.WriteText(plan.ID), spelling.WriteValue(terms.Set(holders...)))
 	}
 	return why + `; only the "members" of a stage can vote in it`
 }
@@ -107,7 +107,7 @@ func (p *Linter) allowedCapitals(m *terms.Move, plan *model.Plan, proc *terms.Pr
 	verifiers, extenders := plan.Draft.VerifiedBy, cmp.Or(plan.Draft.ExtendedBy, &terms.Body{})
 	if i := slices.IndexFunc(plan.Draft.Steps, func(s terms.Step) bool { return s.ID == m.Step }); i >= 0 {
 		if m.Verb == terms.VerbDo {
-			return Doers(plan, m.Step)
+			return DoersOfStep(plan, m.Step)
 		}
 		verifiers = cmp.Or(plan.Draft.Steps[i].VerifiedBy, verifiers)
 	}

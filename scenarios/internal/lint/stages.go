@@ -17,7 +17,7 @@ func (p *Linter) lintStage(proc *terms.Procedure, i int, v syntax.Value) {
 		p.Warn(x, "the window is longer than the run's horizon (%s); use a shorter window or a longer horizon",
 			p.Scenario.Longest())
 	}
-	if x := v.At("name"); slices.Contains(slices.Concat(syntax.Words(terms.Outcomes()), syntax.Words(terms.Statuses())), s.Name) {
+	if x := v.At("name"); slices.Contains(slices.Concat(syntax.AsStrings(terms.Outcomes()), syntax.AsStrings(terms.Statuses())), s.Name) {
 		p.Warn(x, "%q is also a plan state, so {plan: ..., is: %s} would be ambiguous; rename the stage", s.Name, s.Name)
 	}
 	rule := v.At("rule")

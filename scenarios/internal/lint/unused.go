@@ -18,7 +18,7 @@ func (p *Linter) lintUnused(f syntax.Value) {
 		}
 		v := f.At(part.key)
 		for _, e := range v.Entries {
-			if !p.Used[syntax.Child(part.key, e.Key)] && (part.key != "plans" || !p.hasProgram()) { // a program can propose any plan
+			if !p.Used[syntax.ChildPath(part.key, e.Key)] && (part.key != "plans" || !p.hasProgram()) { // a program can propose any plan
 				p.Warn(v.KeyOf(e), "%s", part.warning)
 			}
 		}

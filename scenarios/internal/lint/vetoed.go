@@ -4,8 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -37,7 +36,7 @@ func (p *Linter) lintWaitForVetoed(step *model.Step, v syntax.Value) {
 	for _, plan := range TestedOnlyForVetoed(tests...) {
 		if m := step.Move; m != nil && m.Verb == terms.VerbAmend && m.Plan == plan {
 			p.Warn(v.At("when"), `this amendment comes too late: %s is not "vetoed" until its vote has closed. `+
-				"To amend as soon as a veto is cast, use when: {recorded: veto, plan: %s}", plan, format.WriteText(plan))
+				"To amend as soon as a veto is cast, use when: {recorded: veto, plan: %s}", plan, spelling.WriteText(plan))
 			continue
 		}
 		p.lintVetoTest(plan, v.At("when"))
@@ -72,9 +71,9 @@ func TestedOnlyForVetoed(all ...terms.Condition) []string {
 func plansTestedFor(all []terms.Condition, outcomes ...terms.Outcome) (plans []string) {
 	for _, c := range all {
 		if slices.Contains(outcomes, terms.Outcome(c.Is)) {
-			plans = lists.Union(plans, c.Plan)
+			plans = syntax.Union(plans, c.Plan)
 		}
-		plans = lists.Union(plans, plansTestedFor(slices.Concat(c.All, c.Any), outcomes...)...)
+		plans = syntax.Union(plans, plansTestedFor(slices.Concat(c.All, c.Any), outcomes...)...)
 	}
 	return plans
 }

@@ -70,3 +70,11 @@ type Detail struct {
 	Topic  SheetTopic // 0 if the problem needs no part of the cheat sheet
 	Advice string     // the same in warnings that differ only in the value that they quote; can be ""
 }
+
+// WithPath puts the path of a key, if there is one, before the text of a problem.
+func WithPath(path, text string) string {
+	if path == "" {
+		return text
+	}
+	return path + ": " + text
+}

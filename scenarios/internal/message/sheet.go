@@ -2,6 +2,8 @@ package message
 
 import (
 	_ "embed"
+	"slices"
+	"strings"
 )
 
 // Sheet has sections with an empty line between them. Its last line says where to read more.
@@ -17,5 +19,23 @@ const (
 	SheetOnExpectations
 )
 
-// SheetTopics has the topics by the first word of their sections.
-var SheetTopics = map[string]SheetTopic{"MOVES": SheetOnSteps, "FAULTS": SheetOnSteps, "EXPECTATIONS": SheetOnExpectations}
+// sheetTopics has the topics by the first word of their sections.
+var sheetTopics = map[string]SheetTopic{"MOVES": SheetOnSteps, "FAULTS": SheetOnSteps, "EXPECTATIONS": SheetOnExpectations}
+
+// SheetFor returns the sections on some topics, each once, or "".
+func SheetFor(topics ...SheetTopic) string {
+	sections := strings.Split(strings.TrimSpace(Sheet), "\n\n")
+	var shown []string
+	for _, section := range sections {
+		name, _, _ := strings.Cut(section, " ")
+		topic, hasTopic := sheetTopics[name]
+		if hasTopic && slices.Contains(topics, topic) {
+			shown = append(shown, section)
+		}
+	}
+	if shown == nil {
+		return ""
+	}
+	shown = append(shown, sections[len(sections)-1])
+	return "\n\nFrom \"parley help scenario\":\n\n" + strings.Join(shown, "\n\n")
+}

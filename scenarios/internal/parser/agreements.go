@@ -142,7 +142,7 @@ func (p *Parser) lifetime(d *terms.Draft, v syntax.Value) terms.Lifetime {
 		term = p.usedAs(term, asLength)
 		if term.Kind != terms.KindDuration && term.Kind != "" {
 			p.Reject(v, `term %q is a %s, but "lasts" requires a duration`, t, term.Kind)
-		} else if !lint.Sets(d.Terms, t) {
+		} else if !lint.SetsTerm(d.Terms, t) {
 			p.Warn(v, "the plan does not set %q, so the agreement has no end date until an amendment sets it", t)
 		}
 		return terms.Lifetime{Term: t}
@@ -277,10 +277,10 @@ func (p *Parser) momentOrTerm(d *terms.Draft, v syntax.Value, what string, read 
 			"invalid %s %s; expected a duration such as 3d, a date or a duration term", what, message.Quote(t))
 	case term.Kind != terms.KindDuration && term.Kind != "":
 		p.Reject(v, "term %q is a %s, but a %s must be a duration", t, term.Kind, what)
-	case !lint.Sets(d.Terms, t):
+	case !lint.SetsTerm(d.Terms, t):
 		p.Warn(v, "the plan does not set %q, so the obligation has no %s until an amendment sets it", t, what)
 	}
-	p.used[syntax.Child("terms", t)] = true
+	p.used[syntax.ChildPath("terms", t)] = true
 	return terms.Moment{}, t
 }
 

@@ -5,15 +5,15 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
+	"github.com/parley-sim/parley/scenarios/internal/shared"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // accepts reads the values that are known to suit a capital: [{line: river}], or the word "any".
 func (p *Parser) accepts(policy *model.Policy, v syntax.Value) {
-	if policy.AcceptsAll = v.Is(format.Anything); !policy.AcceptsAll {
+	if policy.AcceptsAll = v.Is(spelling.AnyValue); !policy.AcceptsAll {
 		policy.Accepts = p.testLists(v)
 	}
 }
@@ -27,7 +27,7 @@ func (p *Parser) unsure(party *model.Party, capital syntax.Value) {
 		for _, x := range v.At(key).AsList() {
 			limit := p.tests(x)
 			p.AddWork(x.Pos, len(*firm))
-			if len(p.Problems) == 0 && model.HasLimit(*firm, limit) {
+			if len(p.Problems) == 0 && shared.HasLimit(*firm, limit) {
 				p.Reject(x, "this limit is marked unsure, but is also listed as firm under %q; remove one of the two", key)
 			}
 			unsure = append(unsure, limit)
@@ -50,7 +50,7 @@ func (p *Parser) unsure(party *model.Party, capital syntax.Value) {
 
 // unsureScores reads the terms whose points are unsure. The word true stands for all that have points.
 func (p *Parser) unsureScores(party *model.Party, v syntax.Value) []string {
-	scored := slices.Compact(lists.NamesOf(party.Scores, func(s *model.Score) string { return s.Term }))
+	scored := slices.Compact(syntax.NamesOf(party.Scores, func(s *model.Score) string { return s.Term }))
 	switch {
 	case v.Kind == syntax.Mapping:
 		p.RejectWithFixes(v, "expected true or a list of terms to mark as unsure", `set the points in the capital's "scores" key`)

@@ -13,7 +13,7 @@ import (
 
 func manyTerms(n int) string {
 	var b strings.Builder
-	b.WriteString(testutil.WithTexts() + "  truce:\n    terms:\n")
+	b.WriteString(testutil.FileWithPlans() + "  truce:\n    terms:\n")
 	for i := range n {
 		fmt.Fprintf(&b, "      article%d: %s\n", i, []string{"yes", "30d", "10 km", "UN", "[isle]"}[i%5])
 	}

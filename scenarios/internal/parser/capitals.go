@@ -8,7 +8,6 @@ import (
 	"unicode"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -234,5 +233,5 @@ func (p *Parser) oneCapital(v syntax.Value) string {
 
 // capitalWords lists the ids of all capitals.
 func (p *Parser) capitalWords() []string {
-	return lists.NamesOf(p.Scenario.Charter.Capitals, func(c *terms.Capital) string { return c.ID })
+	return syntax.NamesOf(p.Scenario.Charter.Capitals, func(c *terms.Capital) string { return c.ID })
 }

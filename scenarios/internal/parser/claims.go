@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -62,9 +61,9 @@ func (p *Parser) when(s *model.Step, v syntax.Value) {
 // So if a file has a term with the same name as a key, such as "points", "when" reads the name as the term.
 func (p *Parser) isOfRecord(v syntax.Value) bool {
 	if v.Kind == syntax.List {
-		return lists.Every(v.AsList(), p.isOfRecord)
+		return syntax.Every(v.AsList(), p.isOfRecord)
 	}
-	return lists.Every(v.Entries, func(e syntax.Entry) bool {
+	return syntax.Every(v.Entries, func(e syntax.Entry) bool {
 		if e.Key == "all" || e.Key == "any" {
 			return p.isOfRecord(v.ValueOf(e))
 		}
@@ -208,7 +207,7 @@ const replacedState = "replaced"
 
 // PlanStates lists the states of any plan. The names of its stages are states, too.
 func PlanStates() []string {
-	return slices.Concat(syntax.Words(terms.Outcomes()), []string{string(model.Failed)}, syntax.Words(terms.Statuses()))
+	return slices.Concat(syntax.AsStrings(terms.Outcomes()), []string{string(model.Failed)}, syntax.AsStrings(terms.Statuses()))
 }
 
 // stateChoices lists states for a message. The stages of a plan stand apart, because one can be called just 1.
@@ -256,7 +255,7 @@ func (p *Parser) readStates(e *model.Expectation, plan *model.Plan, v syntax.Val
 		known := PlanStates()
 		for _, name := range stages {
 			if key == "is" || len(stages) > 1 && len(syntax.SameWords(name, known)) == 0 {
-				known = lists.Union(known, name)
+				known = syntax.Union(known, name)
 			}
 		}
 		if !p.inWhen && len(syntax.SameWords(replacedState, known)) == 0 {

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
 	"github.com/parley-sim/parley/scenarios/internal/message"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -21,7 +21,7 @@ func firstProblem(e *model.Errors) error {
 	if p.Path == p.File { // the source can be a command, such as "do", that is also the key
 		p.Path = ""
 	}
-	text := strings.TrimPrefix(p.File+": "+p.Summary(), ": ")
+	text := strings.TrimPrefix(p.File+": "+message.WithPath(p.Path, p.Text), ": ")
 	if p.Hint != "" {
 		text += "; " + p.Hint
 	}
@@ -29,16 +29,10 @@ func firstProblem(e *model.Errors) error {
 }
 
 // Words reads values and moves that are written as in a scenario file, but come from elsewhere,
-// such as the command line. Its errors have one line, and name the source if the caller has named
-// it. The type Words of package report does the opposite: it writes values for people.
+// such as the command line. It does the work of scenarios.Words, which documents Doubt and File.
 type Words struct {
-	// Doubt, if it is not nil, gets a warning of one line if a text may be read otherwise than it
-	// was meant: see [model.Problem.Misread].
 	Doubt func(warning string)
-
-	// File, if it is not nil, returns the text of the scenario. If that declares no terms, a term can be
-	// named as it is there, and an error says how to allow another value: see [ErrUndeclared].
-	File func() []byte
+	File  func() []byte
 
 	Charter *terms.Charter
 	plans   []model.Plan // the plans that a move can name
@@ -108,7 +102,7 @@ func (w *Words) prepare(p *Parser) {
 	}
 }
 
-// Value reads a value of a term, such as "un", "30d" or "[london, paris]".
+// Value implements the method of this name of scenarios.Words, which has its documentation.
 func (w *Words) Value(source, term, text string) (found terms.Value, err error) {
 	err = w.Read(source, text, func(p *Parser, v syntax.Value) {
 		if same := syntax.SameWords(term, p.termWords()); len(same) == 1 && w.Charter.Term(term) == nil {
@@ -121,7 +115,7 @@ func (w *Words) Value(source, term, text string) (found terms.Value, err error) 
 	return found, err
 }
 
-// Lasts reads how long an agreement lasts, as the key "lasts" of a plan says it, and puts that into the draft.
+// Lasts implements the method of this name of scenarios.Words, which has its documentation.
 func (w *Words) Lasts(source, text string, d *terms.Draft) error {
 	return w.Read(source, text, func(p *Parser, v syntax.Value) {
 		d.Lasts, d.LastsTerm, d.LongestOf = 0, "", nil
@@ -129,9 +123,9 @@ func (w *Words) Lasts(source, text string, d *terms.Draft) error {
 	})
 }
 
-// Time reads a point in time, as the key "at" of a step says it: "2d12h", "day 3 12:00" or a date.
+// Time implements the method of this name of scenarios.Words, which has its documentation.
 func (w *Words) Time(text string) (at terms.Instant, err error) {
-	err = w.Read("", format.WriteText(strings.TrimSpace(text)), func(p *Parser, v syntax.Value) {
+	err = w.Read("", spelling.WriteText(strings.TrimSpace(text)), func(p *Parser, v syntax.Value) {
 		if NotationOf(v.Text) == model.AsOffset {
 			at = w.Charter.Zone.Add(w.Charter.Start, p.length(v))
 		} else {
@@ -141,16 +135,14 @@ func (w *Words) Time(text string) (at terms.Instant, err error) {
 	return at, err
 }
 
-// Move reads a move of a capital. The text is like a step of a script, but does not say when or by
-// whom: "{consent: truce, if: {...}}". JSON is accepted too. If m is a proposal, m.Plan is the id
-// of the plan, and m.Draft is nil.
+// Move implements the method of this name of scenarios.Words, which has its documentation.
 func (w *Words) Move(source, capital, text string) (m terms.Move, err error) {
 	err = w.Read(source, text, func(p *Parser, v syntax.Value) {
 		verb := p.verb(v)
 		if verb == "" {
 			return
 		}
-		if !syntax.IsMove(verb) {
+		if !syntax.IsMoveVerb(verb) {
 			p.Reject(v, `%q is a fault, but a capital can only make moves, such as "consent"`, verb)
 			return
 		}
@@ -167,8 +159,7 @@ func (w *Words) Move(source, capital, text string) (m terms.Move, err error) {
 	return m, nil
 }
 
-// Fault reads a fault. The text is like a step of a script, but does not say when: "{crash: kyiv}".
-// Doubt gets each warning, such as that a partition leaves out a capital.
+// Fault implements the method of this name of scenarios.Words, which has its documentation.
 func (w *Words) Fault(kind model.FaultKind, text string) (f *model.Fault, err error) {
 	var warnings []model.Problem
 	err = w.Read("", text, func(p *Parser, v syntax.Value) {
@@ -186,13 +177,12 @@ func (w *Words) Fault(kind model.FaultKind, text string) (f *model.Fault, err er
 	return f, nil
 }
 
-// WrongValue reads a text that [Words.Move] rejects. If its only mistakes are values that their
-// terms cannot have, ok is true, and m says what the move is about, without any values.
+// WrongValue implements the method of this name of scenarios.Words, which has its documentation.
 func (w *Words) WrongValue(capital, text string) (m terms.Move, ok bool) {
 	_ = w.Read("", text, func(p *Parser, v syntax.Value) { // the caller has the error from Move
 		ok = false // a respelled text is read again
 		verb := p.verb(v)
-		if !syntax.IsMove(verb) {
+		if !syntax.IsMoveVerb(verb) {
 			return
 		}
 		p.checkMapping(v, "a move with "+verb, slices.Concat([]string{verb, "saying"}, syntax.VerbKeys[verb]))

@@ -6,6 +6,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/internal/lint"
 	"github.com/parley-sim/parley/scenarios/internal/message"
+	"github.com/parley-sim/parley/scenarios/internal/shared"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -142,7 +143,7 @@ func (p *Parser) conditionsIn(v syntax.Value, about planContext) (all []terms.Co
 			if c.Step = p.Word(x); p.steps[c.Step] == "" {
 				p.rejectUnknown(x, "obligation", p.stepWords())
 			}
-			c = p.stateCondition(v.At("is"), x, c, syntax.Words(terms.StepStatuses()))
+			c = p.stateCondition(v.At("is"), x, c, syntax.AsStrings(terms.StepStatuses()))
 		case "pledged":
 			all = append(all, p.pledgeConditions(v, x)...)
 			continue
@@ -183,11 +184,11 @@ func (p *Parser) checkDetail(v syntax.Value, e syntax.Entry, owners []string) {
 		}
 	}
 	if v.Has("pledged") && slices.Contains(owners, "pledged") {
-		p.Problem(e.Pos, syntax.Child(v.Path, e.Key), "", `%s belongs inside "pledged", under the term name: {pledged: {TERM: {%s: ...}}}`,
+		p.Problem(e.Pos, syntax.ChildPath(v.Path, e.Key), "", `%s belongs inside "pledged", under the term name: {pledged: {TERM: {%s: ...}}}`,
 			message.Quote(e.Key), e.Key)
 		return
 	}
-	p.Problem(e.Pos, syntax.Child(v.Path, e.Key), "", "%s requires %s in the same condition: {%s: ..., %s: ...}",
+	p.Problem(e.Pos, syntax.ChildPath(v.Path, e.Key), "", "%s requires %s in the same condition: {%s: ..., %s: ...}",
 		message.Quote(e.Key), message.JoinWords(owners, "or"), owners[0], e.Key)
 }
 
@@ -257,7 +258,7 @@ func (p *Parser) stateCondition(is, x syntax.Value, c terms.Condition, known []s
 			p.Problem(state.Pos, state.Path, p.suggestState(state, known), "%s cannot be %s; expected %s",
 				x.Text, message.Quote(state.Text), choices)
 		} else if state.Text == string(model.Failed) && !slices.Contains(p.stageNames(p.Scenario.Plan(c.Plan)), state.Text) {
-			states = syntax.Words(model.Failures)
+			states = syntax.AsStrings(shared.FailedOutcomes)
 		}
 		for _, c.Is = range states {
 			any = append(any, c)

@@ -5,28 +5,19 @@ import (
 	"github.com/parley-sim/parley/scenarios/model"
 )
 
-// Document is a YAML text or a part of it, with aliases resolved and without quotes. It is for
-// files that are not scenarios. They have the same limits, such as [syntax.MaxSize].
-type Document struct {
-	Kind  string      // "an empty value", "a word", "a list" or "a mapping"
-	Text  string      // the text of a word
-	Keys  []string    // the keys of a mapping
-	Items []*Document // the items of a list, or the values of a mapping in the order of Keys
-}
-
 // documentKinds has the values of Document.Kind. Programs compare them, so they do not follow the wording of errors.
 var documentKinds = [...]string{"an empty value", "a word", "a list", "a mapping"}
 
 // ReadDocument reads a YAML text. The error is an [*model.Errors].
-func ReadDocument(file string, src []byte) (d *Document, err error) {
+func ReadDocument(file string, src []byte) (d *model.Document, err error) {
 	p := NewParser(file)
 	err = p.Catch(func() { d = document(p.Tree(src)) })
 	return d, err
 }
 
-// document converts a node, and everything in it, into a [Document].
-func document(n *syntax.Node) *Document {
-	d := &Document{Kind: documentKinds[n.Kind], Text: n.Text}
+// document converts a node, and everything in it, into a [model.Document].
+func document(n *syntax.Node) *model.Document {
+	d := &model.Document{Kind: documentKinds[n.Kind], Text: n.Text}
 	for _, e := range n.Entries {
 		if d.Items = append(d.Items, document(e.Value)); n.Kind == syntax.Mapping {
 			d.Keys = append(d.Keys, e.Key)

@@ -1,7 +1,10 @@
 package parser
 
 import (
-	"github.com/parley-sim/parley/scenarios/internal/hook"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/internal/shared"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -22,6 +25,29 @@ func ParseEarlier(file string, src []byte) (*model.Scenario, error) {
 	return p.Scenario, nil
 }
 
+// UnderCharter returns the scenario with the text src for a stored charter, which can be nil. That is s itself,
+// unless only [ParseEarlier] gives the terms the kinds that they have there.
+func UnderCharter(s *model.Scenario, stored *terms.Charter, src []byte) *model.Scenario {
+	if stored == nil || hasKindsOf(s, stored) {
+		return s
+	}
+	earlier, err := ParseEarlier(s.File, src)
+	if err != nil || !hasKindsOf(earlier, stored) {
+		return s
+	}
+	return earlier
+}
+
+// hasKindsOf reports whether each term that a scenario shares with a stored charter has the same kind in both.
+func hasKindsOf(s *model.Scenario, stored *terms.Charter) bool {
+	return !slices.ContainsFunc(s.Charter.Terms, func(t terms.Term) bool {
+		other := stored.Term(t.ID)
+		return other != nil && other.Kind != t.Kind
+	})
+}
+
 func init() {
-	hook.ParseEarlier = func(file string, src []byte) (any, error) { return ParseEarlier(file, src) }
+	shared.UnderCharter = func(s any, stored *terms.Charter, src []byte) any {
+		return UnderCharter(s.(*model.Scenario), stored, src)
+	}
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
@@ -105,7 +104,7 @@ func (p *Parser) rejectExpectation(v syntax.Value) {
 			continue
 		}
 		hint, isCured = cure, true
-		if syntax.IsMove(e.Key) && !p.inWhen {
+		if syntax.IsMoveVerb(e.Key) && !p.inWhen {
 			hint = "a step with " + message.Quote(e.Key) + ` belongs under "script"; to check for the move here, ` + cure
 		}
 		delete(p.Meant, key.Pos)
@@ -121,7 +120,7 @@ func (p *Parser) rejectExpectation(v syntax.Value) {
 		x.Text, x.Choices = "incomplete expectation", choices+message.CommaList(subjects)
 	} else {
 		x.Text = "unknown expectation " + message.Quote(key.Text)
-		x.Choices = "; use a term or one of these keys: " + message.CommaList(lists.Union(subjects, raftKeys...))
+		x.Choices = "; use a term or one of these keys: " + message.CommaList(syntax.Union(subjects, raftKeys...))
 	}
 	p.RejectWithSheet(v, x)
 }
@@ -205,7 +204,7 @@ func (p *Parser) tally(v syntax.Value) *model.Tally {
 }
 
 func lineOfParts(e *model.Expectation) string {
-	texts := lists.NamesOf(e.Parts(), func(x *model.Expectation) string {
+	texts := syntax.NamesOf(e.Parts(), func(x *model.Expectation) string {
 		if x.Not {
 			return "(" + x.Text + ")"
 		}
@@ -213,7 +212,7 @@ func lineOfParts(e *model.Expectation) string {
 	})
 	switch {
 	case len(e.Nodes) > 0:
-		nodes := lists.NamesOf(e.Nodes, func(id *string) string { return *id + "'s node" })
+		nodes := syntax.NamesOf(e.Nodes, func(id *string) string { return *id + "'s node" })
 		return texts[0] + " on " + message.JoinWords(nodes, "and")
 	case len(e.Any) > 0:
 		return "(" + strings.Join(texts, " or ") + ")"

@@ -88,7 +88,7 @@ func (p *Parser) formatHintIfTimed(step int) string {
 	if !p.Format2 || step >= len(p.written.Steps()) {
 		return ""
 	}
-	return p.formatHintIf(WithTimes(p.written, []ImpliedTime{{Step: step, text: "0h"}}))
+	return p.formatHintIf(WithImpliedTimes(p.written, []ImpliedTime{{Step: step, text: "0h"}}))
 }
 
 // formatHintIfAdded is for a hint to add a top-level key.

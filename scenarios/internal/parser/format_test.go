@@ -39,10 +39,10 @@ func TestTheFormatChoosesOnlyDefaults(t *testing.T) {
 
 func TestFailedStandsInAConditionUnlessAStageHasThatName(t *testing.T) {
 	file := testutil.ShortFile + "  - {when: {plan: truce, is: [failed, expired]}, say: Over, by: isle}\n"
-	if c := testutil.Cured(t, file).Script[2].When; len(c.Any) != 5 || c.Any[2].Is != string(terms.Lapsed) {
+	if c := testutil.ParseAfterHints(t, file).Script[2].When; len(c.Any) != 5 || c.Any[2].Is != string(terms.Lapsed) {
 		t.Errorf("got %v", c)
 	}
-	if c := testutil.Cured(t, strings.Replace(file, "5d", "5d, name: failed", 1)).Script[2].When; len(c.Any) != 2 {
+	if c := testutil.ParseAfterHints(t, strings.Replace(file, "5d", "5d, name: failed", 1)).Script[2].When; len(c.Any) != 2 {
 		t.Errorf("with such a stage: got %v", c)
 	}
 }
@@ -64,7 +64,7 @@ func TestAHintThatWouldSwitchTheFormatKeepsIt(t *testing.T) {
 		vote + plans + "script:" + proposal + " | - {time: day 2, crash: a}": false,
 		"format: 2 | " + vote + "script: | - {when: p, crash: a}" + proposal: false,
 	} {
-		_, err := parser.Parse("-", []byte(testutil.TwinFile(file)))
+		_, err := parser.Parse("-", []byte(testutil.FileOfParts(file)))
 		if err == nil || strings.Contains(err.Error(), `"format: 2"`) != want {
 			t.Errorf("%s: got %v", file, err)
 		}

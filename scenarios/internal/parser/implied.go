@@ -7,8 +7,6 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -32,6 +30,7 @@ type LongForm struct {
 	hasDefaultVote bool
 }
 
+// LongFormOf adds to the tree of a file what the file implies.
 func LongFormOf(written *syntax.Node) *LongForm {
 	f := &LongForm{Root: written}
 	if written.Kind != syntax.Mapping {
@@ -115,7 +114,7 @@ func splitProposal(written *syntax.Node) (step, plan *syntax.Node) {
 	return step, plan
 }
 
-// KeyInPlan returns the key under which a plan has one of the proposalKeys.
+// KeyInPlan returns the key under which a plan has one of the [syntax.ProposalKeys].
 func KeyInPlan(key string) string {
 	if key == "set" {
 		return "terms"
@@ -146,7 +145,7 @@ func takesDefaultRule(procedure *syntax.Node) bool {
 	if procedure == nil || procedure.Kind != syntax.Mapping || procedure.HasField("rule", "stages", "veto") {
 		return false
 	}
-	return lists.Every(procedure.Entries, func(e syntax.Entry) bool { return syntax.IsAmong(e.Key, syntax.KeysOf["procedure"]) })
+	return syntax.Every(procedure.Entries, func(e syntax.Entry) bool { return syntax.IsAmong(e.Key, syntax.KeysOf["procedure"]) })
 }
 
 // addProcedure gives the default vote to a file that has plans, and says nothing on how they are decided.
@@ -208,9 +207,9 @@ func (p *Parser) checkRedefinition(step syntax.Value) {
 			hint = fmt.Sprintf("remove %q from this step, since that definition says the same", e.Key)
 		} else if e.Key == "set" || e.Key == "terms" {
 			hint = fmt.Sprintf("move the terms into that definition, or change them in a later step: {amend: %s, set: %s, by: %s}",
-				format.WriteText(plan.ID), e.Value.AsTyped(), step.At("by").AsTyped())
+				spelling.WriteText(plan.ID), e.Value.AsTyped(), step.At("by").AsTyped())
 		}
-		p.Problem(e.Pos, syntax.Child(step.Path, e.Key), hint, "plan %q is already defined on line %d, so its proposal cannot have %q",
+		p.Problem(e.Pos, syntax.ChildPath(step.Path, e.Key), hint, "plan %q is already defined on line %d, so its proposal cannot have %q",
 			plan.ID, plan.Pos.Line, e.Key)
 	}
 }

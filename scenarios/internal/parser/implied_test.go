@@ -11,7 +11,7 @@ import (
 
 // impliedForms has short files with their long forms.
 var impliedForms = [][2]string{
-	{"script: [{propose: p, by: a}]", testutil.UpsVote + "plans: {p: {}} | script: [{at: day 1, propose: p, by: a}]"},
+	{"script: [{propose: p, by: a}]", testutil.UnanimousVote + "plans: {p: {}} | script: [{at: day 1, propose: p, by: a}]"},
 	{"procedures: {way: {members: [a, b]}}", "procedures: {way: {members: [a, b], rule: unanimous}}"},
 	{"terms: {x: {flag: true}}", "format: 1 | terms: {x: {flag: true}} | procedures: {}"},
 	{testutil.OlderScript + "{propose: p, by: b}]", testutil.OlderScript + "{at: 1min, propose: p, by: b}] | format: 1"},
@@ -21,20 +21,20 @@ var impliedForms = [][2]string{
 	{"start: 2025-03-01 15:00 | script: [{crash: a}, {crash: b}]",
 		"start: 2025-03-01 15:00 | script: [{at: 0h, crash: a}, {at: 1min, crash: b}]"},
 	{"script: [{propose: p, by: a}, {propose: q, set: {x: 1}, replaces: p, title: Q, by: a}] | expect: {p: replaced}",
-		testutil.UpsVote + "plans: {p: {}, q: {terms: {x: 1}, replaces: p, title: Q}} | expect: {plan: p, is: replaced} | " +
+		testutil.UnanimousVote + "plans: {p: {}, q: {terms: {x: 1}, replaces: p, title: Q}} | expect: {plan: p, is: replaced} | " +
 			"script: [{at: 0h, propose: p, by: a}, {at: 1min, propose: q, by: a}]"},
 	{testutil.TwoPlans + "expect: {p: adopted, q: failed}",
-		testutil.UpsVote + testutil.TwoPlans + "expect: {all: [{plan: p, is: adopted}, {plan: q, is: failed}]}"},
+		testutil.UnanimousVote + testutil.TwoPlans + "expect: {all: [{plan: p, is: adopted}, {plan: q, is: failed}]}"},
 	{testutil.TwoPlans + "expect: {any: [{p: open, node: a}, {recorded: proposal}, {refused: objection}]}",
-		testutil.UpsVote + testutil.TwoPlans + "expect: {any: [{plan: p, is: open, node: a}, {recorded: propose}, {refused: object}]}"},
+		testutil.UnanimousVote + testutil.TwoPlans + "expect: {any: [{plan: p, is: open, node: a}, {recorded: propose}, {refused: object}]}"},
 	{"plans: {p: {terms: {p: adopted}}} | expect: {p: adopted}",
-		testutil.UpsVote + "plans: {p: {terms: {p: adopted}}} | expect: {term: {p: adopted}}"},
-	{"plans: {role: {}} | expect: {role: leader, node: a}", testutil.UpsVote + "plans: {role: {}} | expect: {role: leader, node: a}"},
+		testutil.UnanimousVote + "plans: {p: {terms: {p: adopted}}} | expect: {term: {p: adopted}}"},
+	{"plans: {role: {}} | expect: {role: leader, node: a}", testutil.UnanimousVote + "plans: {role: {}} | expect: {role: leader, node: a}"},
 }
 
 func TestAShortFileMeansItsLongForm(t *testing.T) {
 	for _, x := range impliedForms {
-		testutil.CheckEqual(t, x[0], testutil.MeaningOf(t, testutil.TwinFile(x[0])), testutil.MeaningOf(t, testutil.TwinFile(x[1])))
+		testutil.CheckEqual(t, x[0], testutil.MeaningOf(t, testutil.FileOfParts(x[0])), testutil.MeaningOf(t, testutil.FileOfParts(x[1])))
 	}
 }
 
@@ -56,7 +56,7 @@ func TestWhatIsNotObviousIsRefusedOnItsLine(t *testing.T) {
 		{testutil.TwoPlans + "expect: adopted", "{p: adopted}"},
 		{"procedure: {veto: b}", "rule: majority"},
 	} {
-		text := testutil.TwinFile(x[0])
+		text := testutil.FileOfParts(x[0])
 		_, err := parser.Parse("-", []byte(text))
 		wrong, _ := err.(*model.Errors)
 		isOnLastLine := wrong != nil && len(wrong.Problems) == 1 && wrong.Problems[0].Pos.Line == strings.Count(text, "\n")

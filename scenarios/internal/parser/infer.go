@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
@@ -19,8 +18,8 @@ import (
 
 // Inference has the terms of such a file.
 type Inference struct {
-	Terms   []*Inferred          // in the order in which they are first set
-	byName  map[string]*Inferred // by the [spelling.Key] of the id, and of the title
+	Terms   []*InferredTerm          // in the order in which they are first set
+	byName  map[string]*InferredTerm // by the [spelling.Key] of the id, and of the title
 	texts   []text
 	format2 bool
 
@@ -28,8 +27,8 @@ type Inference struct {
 	refused []int        // the indexes of the problems of these values
 }
 
-// Inferred is a term with all the values that the file gives it.
-type Inferred struct {
+// InferredTerm is a term with all the values that the file gives it.
+type InferredTerm struct {
 	terms.Term
 	name    syntax.Value // where it is first set
 	values  []syntax.Value
@@ -44,7 +43,7 @@ type text struct {
 }
 
 // Find returns the term with an id or a title. It returns nil if there is none, or if x is nil.
-func (x *Inference) Find(name string) *Inferred {
+func (x *Inference) Find(name string) *InferredTerm {
 	if x == nil {
 		return nil
 	}
@@ -56,7 +55,7 @@ func (x *Inference) Find(name string) *Inferred {
 
 // inferTerms adds the terms that the plans and the script set to the charter.
 func (p *Parser) inferTerms(plans, script syntax.Value) {
-	x := &Inference{format2: p.Format2, byName: map[string]*Inferred{}}
+	x := &Inference{format2: p.Format2, byName: map[string]*InferredTerm{}}
 	p.Inference, p.Scenario.InfersTerms = x, true
 	for _, e := range plans.Entries {
 		x.texts = append(x.texts, text{plans.ValueOf(e).At("terms"), []string{"plans", e.Key, "terms"}})
@@ -136,7 +135,7 @@ func (p *Parser) collect(v syntax.Value, index int) {
 }
 
 // newTerm adds a term. A name that is no id becomes its title.
-func (p *Parser) newTerm(name syntax.Value) *Inferred {
+func (p *Parser) newTerm(name syntax.Value) *InferredTerm {
 	x := p.Inference
 	if len(x.Terms) == MaxTerms {
 		p.Stop(name.Pos, "", "too many terms; at most %d are allowed. "+
@@ -145,7 +144,7 @@ func (p *Parser) newTerm(name syntax.Value) *Inferred {
 	if name.Text == "" {
 		p.Reject(name, "expected a term name or a sentence")
 	}
-	t := &Inferred{name: name}
+	t := &InferredTerm{name: name}
 	stem := cmp.Or(syntax.IDFromName(name.Text), "term")
 	t.ID = stem
 	for n := 2; x.Find(t.ID) != nil; n++ {
@@ -170,7 +169,7 @@ func (p *Parser) checkInferable(of syntax.Value, name string, v syntax.Value) bo
 		hint := "use a separate term for each part: terms: " + flatText(of.Entries)
 		p.Problem(v.KeyPos, v.Path, hint, "a term must have a single value, not nested keys")
 	case v.Kind != syntax.List && v.Text == "":
-		hint := cmp.Or(p.SpaceHint(v.KeyPos.Line), fmt.Sprintf("add one, such as %s: true or %[1]s: none", format.WriteText(name)))
+		hint := cmp.Or(p.SpaceHint(v.KeyPos.Line), fmt.Sprintf("add one, such as %s: true or %[1]s: none", spelling.WriteText(name)))
 		p.Problem(v.KeyPos, v.Path, hint, "missing value")
 	case slices.ContainsFunc(v.Entries, hasParts):
 		p.Reject(v, "each item in a term's list must be a single value, not another list, nested keys or null")
@@ -197,7 +196,7 @@ func flatText(entries []syntax.Entry) string {
 // flattened writes monitors: {count: 60} as "monitors_count: 60".
 func flattened(name string, n *syntax.Node) (pairs []string) {
 	if n.Kind != syntax.Mapping {
-		return []string{format.WriteText(name) + ": " + n.YAML()}
+		return []string{spelling.WriteText(name) + ": " + n.YAML()}
 	}
 	for _, e := range n.Entries {
 		pairs = append(pairs, flattened(name+"_"+e.Key, e.Value)...)
@@ -277,7 +276,7 @@ func (p *Parser) collectPledges(script syntax.Value) {
 }
 
 // inferPledged gives its kind to a term that no text sets. As on an open agenda, it is words unless it is computed with.
-func (p *Parser) inferPledged(t *Inferred) {
+func (p *Parser) inferPledged(t *InferredTerm) {
 	t.values = t.pledges
 	switch u := p.uses[t.ID]; {
 	case t.values == nil:
@@ -290,7 +289,7 @@ func (p *Parser) inferPledged(t *Inferred) {
 }
 
 // allowPledges adds the pledged values that fit the kind which the texts have given a term.
-func (p *Parser) allowPledges(t *Inferred) {
+func (p *Parser) allowPledges(t *InferredTerm) {
 	for _, v := range t.pledges {
 		switch t.Kind {
 		case terms.KindChoice:

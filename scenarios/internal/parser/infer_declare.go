@@ -7,9 +7,8 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -31,7 +30,7 @@ type replacement struct {
 // Declaring returns the changes that declare some terms in the file. The first adds the declaration,
 // and the others rewrite the texts that only a file without one can have.
 func (x *Inference) Declaring(all []terms.Term) []replacement {
-	edits := []replacement{{[]string{"terms"}, format.Declaration(all)}}
+	edits := []replacement{{[]string{"terms"}, spelling.WriteDeclaration(all)}}
 	for _, t := range x.texts {
 		if long := x.longText(t.Value).YAML(); long != t.YAML() {
 			edits = append(edits, replacement{t.keys, long})
@@ -88,7 +87,7 @@ func (p *Parser) widenBy(name, v syntax.Value) {
 	if isCompared {
 		_, operand := syntax.SplitComparison(v.Text)
 		v = v.WithText(operand, v.Pos)
-	} else if _, operand, isNegated := format.CutSign(v.Text); isNegated {
+	} else if _, operand, isNegated := spelling.CutComparisonSign(v.Text); isNegated {
 		v = v.WithText(operand, v.Pos)
 	}
 	if !isCompared {
@@ -129,13 +128,13 @@ func (p *Parser) hintAtDeclaredTerm(t terms.Term, v terms.Value) {
 		return
 	}
 	if p.Scenario.Charter.Term(t.ID) == nil {
-		line := format.Declaration([]terms.Term{t})
+		line := spelling.WriteDeclaration([]terms.Term{t})
 		last.Hint = message.Printable(`to declare it, add this under "terms" in the scenario: ` + line[1:len(line)-1])
 		return
 	}
 	if allow(&t, v); t.Fault(v) == "" {
 		const hint = "to declare it, set this under terms.%s in the scenario: %s: %s"
-		last.Hint = message.Printable(fmt.Sprintf(hint, t.ID, t.Kind, format.AllowedValues(&t)))
+		last.Hint = message.Printable(fmt.Sprintf(hint, t.ID, t.Kind, spelling.WriteAllowedValues(&t)))
 	}
 }
 
@@ -143,12 +142,12 @@ func (p *Parser) hintAtDeclaredTerm(t terms.Term, v terms.Value) {
 func allow(t *terms.Term, v terms.Value) {
 	switch v.Kind {
 	case terms.KindChoice:
-		t.Options = lists.Union(t.Options, v.Choice)
+		t.Options = syntax.Union(t.Options, v.Choice)
 	case terms.KindQuantity:
 		t.Min, t.Max = min(t.Min, v.Quantity), max(t.Max, v.Quantity)
 	case terms.KindDuration:
-		t.Durations = lists.Union(t.Durations, v.Duration)
+		t.Durations = syntax.Union(t.Durations, v.Duration)
 	case terms.KindSet:
-		t.Members = lists.Union(t.Members, v.Set...)
+		t.Members = syntax.Union(t.Members, v.Set...)
 	}
 }

@@ -8,9 +8,7 @@ import (
 	"unicode"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
 	"github.com/parley-sim/parley/scenarios/internal/lazy"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
@@ -33,7 +31,7 @@ func (p *Parser) inferKind(t *terms.Term, values []syntax.Value, u use) {
 		p.inferComputed(t, values, u)
 	case p.areWords(values, u):
 		p.inferChoice(t, values)
-	case lists.Every(values, isYesOrNo):
+	case syntax.Every(values, isYesOrNo):
 		t.Kind = terms.KindFlag
 	case inferOrdered(t, values):
 	case p.inferSet(t, values):
@@ -179,12 +177,12 @@ func (p *Parser) inferSet(t *terms.Term, values []syntax.Value) bool {
 			slices.Contains(known, p.derived[nameKey(v.Text)])
 	}
 	isNear := func(v syntax.Value) bool { return isKnown(v) || p.isMisspelled(v, known) }
-	if !slices.ContainsFunc(items, isKnown) || !lists.Every(items, isNear) {
+	if !slices.ContainsFunc(items, isKnown) || !syntax.Every(items, isNear) {
 		return false
 	}
 	t.Kind = terms.KindSet
 	for _, v := range items {
-		t.Members = lists.Union(t.Members, p.findCapitals(v)...)
+		t.Members = syntax.Union(t.Members, p.findCapitals(v)...)
 	}
 	return true
 }
@@ -219,7 +217,7 @@ func optionOf(n *syntax.Node, format2 bool) string {
 	if format2 {
 		empty = "[]"
 	}
-	items := lists.NamesOf(n.Entries, func(e *syntax.Entry) string { return e.Value.Text })
+	items := syntax.NamesOf(n.Entries, func(e *syntax.Entry) string { return e.Value.Text })
 	return cmp.Or(n.Text, strings.Join(items, ", "), empty)
 }
 
@@ -250,8 +248,8 @@ func (p *Parser) sameOption(t *terms.Term, v syntax.Value) (option string, found
 
 // warnOfSlips warns of inferred terms whose names differ by one typing mistake. Two such names are
 // equal once a letter is left out of one or both, so not all pairs have to be compared.
-func (p *Parser) warnOfSlips(all []*Inferred) {
-	byShortened := map[string]*Inferred{}
+func (p *Parser) warnOfSlips(all []*InferredTerm) {
+	byShortened := map[string]*InferredTerm{}
 	for _, t := range all {
 		warned := false
 		for _, shortened := range withoutOneLetter(spelling.Key(t.ID)) {
@@ -260,7 +258,7 @@ func (p *Parser) warnOfSlips(all []*Inferred) {
 				byShortened[shortened] = t
 			} else if !warned && isSlip(first, t) {
 				p.Doubt(t.name, "%s is read as a new term, separate from %s on line %d; if they are the same, use %s",
-					message.Quote(t.name.Text), message.Quote(first.name.Text), first.name.Pos.Line, format.WriteText(first.name.Text))
+					message.Quote(t.name.Text), message.Quote(first.name.Text), first.name.Pos.Line, spelling.WriteText(first.name.Text))
 				warned = true
 			}
 		}
@@ -280,7 +278,7 @@ func withoutOneLetter(name string) []string {
 }
 
 // isSlip reports whether two terms are probably one. They are not if a text sets both.
-func isSlip(a, b *Inferred) bool {
+func isSlip(a, b *InferredTerm) bool {
 	setsA := func(text int) bool {
 		_, found := slices.BinarySearch(a.texts, text)
 		return found
@@ -288,17 +286,17 @@ func isSlip(a, b *Inferred) bool {
 	if slices.ContainsFunc(b.texts, setsA) {
 		return false
 	}
-	return syntax.Distance([]rune(spelling.Key(a.ID)), []rune(spelling.Key(b.ID))) == 1
+	return syntax.EditDistance([]rune(spelling.Key(a.ID)), []rune(spelling.Key(b.ID))) == 1
 }
 
 // warnOfLostZeros warns of a number such as 1.10, which can be the name of an article.
-func (p *Parser) warnOfLostZeros(t *Inferred) {
+func (p *Parser) warnOfLostZeros(t *InferredTerm) {
 	if t.Kind != terms.KindQuantity || t.Unit != "" {
 		return
 	}
 	for _, v := range t.values {
 		n, _ := syntax.ReadNumber(v.Text) // it has given the term its kind
-		if strings.Contains(v.Text, ".") && strings.HasSuffix(v.Text, "0") && v.Text != format.WriteNumber(n) {
+		if strings.Contains(v.Text, ".") && strings.HasSuffix(v.Text, "0") && v.Text != spelling.WriteNumber(n) {
 			p.DoubtNotation(v, "%s is read as the number %s; if it is a name, quote it: %[1]q", v.Text, n)
 		}
 	}

@@ -9,9 +9,9 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/edit"
-	"github.com/parley-sim/parley/scenarios/internal/format"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/parser"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
+	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/internal/testutil"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -45,7 +45,7 @@ func TestSlipsInInferredNames(t *testing.T) {
 		"{phase1: 1}|{phase2: 2}": false, "{zone_a: 1, zone_b: 2}": false, "{aid: 1}|{air: 2}": false, "{east: 1}|{seat: 2}": false,
 	} {
 		warned := false
-		for _, w := range testutil.Cured(t, testutil.WithTexts(strings.Split(texts, "|")...)).Warnings {
+		for _, w := range testutil.ParseAfterHints(t, testutil.FileWithPlans(strings.Split(texts, "|")...)).Warnings {
 			warned = warned || w.Misread
 		}
 		if warned != want {
@@ -55,8 +55,8 @@ func TestSlipsInInferredNames(t *testing.T) {
 }
 
 func TestWordsSayHowToDeclareAValue(t *testing.T) {
-	file := testutil.WithTexts("{length: 14d, guards: [isle]}", "[No drones!]")
-	s := testutil.Cured(t, file)
+	file := testutil.FileWithPlans("{length: 14d, guards: [isle]}", "[No drones!]")
+	s := testutil.ParseAfterHints(t, file)
 	words := parser.NewWords(&s.Charter, s.Plans)
 	words.File = func() []byte { return []byte(file) }
 	_, err := words.Move("amend", "isle", "{amend: p0, set: {length: 9d, guards: [north]}}")
@@ -71,8 +71,8 @@ func TestWordsSayHowToDeclareAValue(t *testing.T) {
 }
 
 func TestSentencesWithOneIDAreNumbered(t *testing.T) {
-	all := testutil.Cured(t, testutil.WithTexts("[A b, A b!, A b!!]")).Charter.Terms
-	if got := fmt.Sprint(lists.NamesOf(all, func(x *terms.Term) string { return x.ID })); got != "[a-b a-b-2 a-b-3]" {
+	all := testutil.ParseAfterHints(t, testutil.FileWithPlans("[A b, A b!, A b!!]")).Charter.Terms
+	if got := fmt.Sprint(syntax.NamesOf(all, func(x *terms.Term) string { return x.ID })); got != "[a-b a-b-2 a-b-3]" {
 		t.Errorf("got %s", got)
 	}
 }
@@ -112,7 +112,7 @@ func TestATermIsWordsUnlessTheFileComputesWithIt(t *testing.T) {
 			s, err := parser.Parse("-", []byte(text))
 			got := fmt.Sprint(err)
 			if err == nil {
-				got = format.Declaration(s.Charter.Terms)
+				got = spelling.WriteDeclaration(s.Charter.Terms)
 				checkDeclared(t, text, s)
 			}
 			if !strings.Contains(got, want) {

@@ -6,8 +6,6 @@ import (
 	"unicode"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 )
@@ -50,7 +48,7 @@ func (p *Parser) useInTest(t *terms.Term, test syntax.Value) use {
 		_, found := p.sameOption(&x.Term, v)
 		return found || len(syntax.SameWords(v.Text, x.Options)) > 0
 	}
-	op, operand, hasSign := format.CutSign(test.Text)
+	op, operand, hasSign := spelling.CutComparisonSign(test.Text)
 	switch {
 	case op == terms.OpNot:
 		test = test.WithText(operand, test.Pos)
@@ -61,7 +59,7 @@ func (p *Parser) useInTest(t *terms.Term, test syntax.Value) use {
 		return asNumber
 	}
 	hasLists := slices.ContainsFunc(x.values, func(v syntax.Value) bool { return v.Kind == syntax.List })
-	if hasLists || !lists.Every(test.AsList(), isNamed) {
+	if hasLists || !syntax.Every(test.AsList(), isNamed) {
 		return asValues
 	}
 	return asWords

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
@@ -53,7 +52,7 @@ func (p *Parser) idsNamed(name syntax.Value, known []string) (ids []string) {
 	add := func(id, shown string) {
 		isMeant := shown != "" && nameKey(shown) == key || id == syntax.DerivedID(name.Text)
 		if isMeant && slices.Contains(known, id) {
-			ids = lists.Union(ids, id)
+			ids = syntax.Union(ids, id)
 		}
 	}
 	for _, c := range s.Charter.Capitals {

@@ -63,6 +63,7 @@ type Parser struct {
 	used map[string]bool // the paths of the terms, rules, procedures and plans that the file uses, such as plans.truce
 }
 
+// NewParser returns a parser whose problems name this file.
 func NewParser(file string) *Parser {
 	p := &Parser{Reader: syntax.NewReader(file), Scenario: &model.Scenario{File: file}, steps: map[string]string{}, used: map[string]bool{},
 		derived: map[string]string{}}
@@ -118,7 +119,7 @@ func (p *Parser) Read(f syntax.Value) {
 	p.answersWait(f)
 	p.script(f)
 	p.checkPace()
-	f.Node = WithLongExpectations(WithTimes(f.Node, p.Times), p.namesTerm)
+	f.Node = WithLongExpectations(WithImpliedTimes(f.Node, p.Times), p.namesTerm)
 	p.readLeastHorizon(f)
 	p.class(f)
 	p.unread(f)

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -102,7 +101,7 @@ func (r replacements) add(successor string, ids []string) {
 // procedureOf returns the name of a plan's procedure. If the file has only one procedure, the plan
 // need not name it.
 func (p *Parser) procedureOf(plan syntax.Value) string {
-	names := lists.NamesOf(p.Scenario.Charter.Procedures, func(x *terms.Procedure) string { return x.Name })
+	names := syntax.NamesOf(p.Scenario.Charter.Procedures, func(x *terms.Procedure) string { return x.Name })
 	v, given := plan.Get("procedure")
 	name := v.Text
 	switch {
@@ -122,7 +121,7 @@ func (p *Parser) procedureOf(plan syntax.Value) string {
 	default:
 		p.Reject(v, "missing procedure for this plan; choose %s", message.JoinWords(names, "or"))
 	}
-	p.used[syntax.Child("procedures", name)] = true
+	p.used[syntax.ChildPath("procedures", name)] = true
 	return name
 }
 
@@ -144,7 +143,7 @@ func (p *Parser) planID(v syntax.Value) string {
 
 // planWords lists the ids of all plans.
 func (p *Parser) planWords() []string {
-	return lists.NamesOf(p.Scenario.Plans, func(x *model.Plan) string { return x.ID })
+	return syntax.NamesOf(p.Scenario.Plans, func(x *model.Plan) string { return x.ID })
 }
 
 // nameSteps stores the names of a plan's steps. If a name is in use already, nameSteps reports a
@@ -180,14 +179,14 @@ func (p *Parser) withBase(plans syntax.Value, id string, chain ...string) syntax
 	chain = append(chain, id)
 	switch word := p.Word(name); {
 	case !plans.Has(word):
-		p.rejectUnknown(name, "plan", lists.NamesOf(plans.Entries, func(e *syntax.Entry) string { return e.Key }))
+		p.rejectUnknown(name, "plan", syntax.NamesOf(plans.Entries, func(e *syntax.Entry) string { return e.Key }))
 		return own
 	case slices.Contains(chain, word):
 		p.Reject(name, `plan %q would be based on itself; remove "based_on" from one of the plans and list its terms in full`, id)
 		return own
 	}
 	base := p.withBase(plans, name.Text, chain...)
-	p.used[syntax.Child("plans", name.Text)] = true
+	p.used[syntax.ChildPath("plans", name.Text)] = true
 	if base.Has("steps") && !own.Has("steps") {
 		p.Warn(name, `obligations are not inherited from %q; if %q needs them, add them to its "steps" under different names`,
 			name.Text, id)

@@ -11,11 +11,11 @@ import (
 )
 
 // Catch calls f, and returns the problems of the file as an [*model.Errors], or nil. A panic with
-// [syntax.Stopped] only ends f. Any other panic becomes a problem.
+// [syntax.ReadingStopped] only ends f. Any other panic becomes a problem.
 func (p *Parser) Catch(f func()) error {
 	func() {
 		defer func() {
-			if r := recover(); r != nil && r != any(syntax.Stopped{}) {
+			if r := recover(); r != nil && r != any(syntax.ReadingStopped{}) {
 				p.Problems = append(p.Problems, p.NewProblem(model.Position{Line: 1, Column: 1}, "", "",
 					fmt.Sprintf(`internal error while reading the file (%v); `+
 						`please report it and attach the file (see “Report a bug” in Parley's CONTRIBUTING.md)`, r)))

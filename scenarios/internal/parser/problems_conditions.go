@@ -6,8 +6,6 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/parley-sim/parley/scenarios/internal/format"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
@@ -90,13 +88,13 @@ func countWords(text string) int {
 func (p *Parser) rejectConditionKey(v syntax.Value, e syntax.Entry) {
 	keys := syntax.KeysOf["condition"]
 	if p.inWhen {
-		keys = lists.Union(keys, slices.DeleteFunc(slices.Clone(runKeys), p.namesTerm)...)
+		keys = syntax.Union(keys, slices.DeleteFunc(slices.Clone(runKeys), p.namesTerm)...)
 	}
 	if hint := p.runKeyCure(v, e); hint != "" {
 		p.Problem(e.Pos, v.Path, hint, "%s cannot be used with this condition", message.Quote(e.Key))
 		return
 	}
-	path, hint := syntax.Child(v.Path, e.Key), p.suggest(v.KeyOf(e), append(p.termWords(), keys...))
+	path, hint := syntax.ChildPath(v.Path, e.Key), p.suggest(v.KeyOf(e), append(p.termWords(), keys...))
 	if cure := p.claimCure(e, p.inWhen); cure != "" {
 		path, hint = v.Path, cure // its other keys, such as by, are no further mistakes
 		delete(p.Meant, e.Pos)
@@ -108,7 +106,7 @@ func (p *Parser) rejectConditionKey(v syntax.Value, e syntax.Entry) {
 
 // runKeyCure returns the form that works for one of [runKeys] in a condition that cannot have it. Otherwise it returns "".
 func (p *Parser) runKeyCure(v syntax.Value, e syntax.Entry) string {
-	isClaim := p.inWhen || syntax.IsInside(v.Path, "expect")
+	isClaim := p.inWhen || syntax.IsPathInside(v.Path, "expect")
 	switch {
 	case !slices.Contains(runKeys, e.Key) || p.namesTerm(e.Key):
 		return ""
@@ -140,14 +138,14 @@ func (p *Parser) claimCure(e syntax.Entry, takesMoves bool) string {
 	isPlan := func(id string) bool { return p.Scenario.Plan(id) != nil }
 	write, word := "instead of "+e.Pair()+", use ", e.Value.Text
 	switch {
-	case syntax.IsMove(e.Key) && takesMoves && isPlan(word):
+	case syntax.IsMoveVerb(e.Key) && takesMoves && isPlan(word):
 		return write + "recorded: " + e.Key + ", plan: " + e.Value.YAML()
-	case syntax.IsMove(e.Key) && takesMoves:
+	case syntax.IsMoveVerb(e.Key) && takesMoves:
 		return "to test for a move, use {recorded: " + e.Key + ", by: CAPITAL}"
 	case slices.Contains(PlanStates(), e.Key) && isPlan(word):
 		return write + "plan: " + e.Value.YAML() + ", is: " + e.Key
 	case slices.Contains(PlanStates(), word) && isPlan(e.Key):
-		return write + "plan: " + format.WriteText(e.Key) + ", is: " + word
+		return write + "plan: " + spelling.WriteText(e.Key) + ", is: " + word
 	case slices.Contains(stateKeys, e.Key) && !takesMoves:
 		return write + "is: " + e.Value.YAML()
 	}

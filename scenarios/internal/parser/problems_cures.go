@@ -8,9 +8,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
 	"github.com/parley-sim/parley/scenarios/internal/lint"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
@@ -32,8 +30,8 @@ func correctLines(problems []model.Problem) {
 		}
 		line := []rune(cmp.Or(lines[x.Pos.Line], x.Line))
 		at := max(0, min(x.Pos.Column-1, len(line)))
-		if rest, found := strings.CutPrefix(string(line[at:]), x.Written); found {
-			lines[x.Pos.Line] = string(line[:at]) + format.WriteText(x.Meant) + rest
+		if rest, found := strings.CutPrefix(string(line[at:]), x.Detail.Written); found {
+			lines[x.Pos.Line] = string(line[:at]) + spelling.WriteText(x.Meant) + rest
 			corrected = append(corrected, x)
 		}
 	}
@@ -123,8 +121,8 @@ func commandCure(step syntax.Value) string {
 		}
 		switch verb := command[0]; {
 		case len(command) == 2 && slices.Contains([]string{"crash", "restart", "isolate", "heal"}, verb):
-			return hint + "{at: day 2, " + verb + ": " + format.WriteText(command[1]) + "}"
-		case !syntax.IsMove(verb):
+			return hint + "{at: day 2, " + verb + ": " + spelling.WriteText(command[1]) + "}"
+		case !syntax.IsMoveVerb(verb):
 			return hint + "{at: day 2, crash: CAPITAL, for: 1d}"
 		}
 		return hint + "{at: day 2, consent: PLAN, by: CAPITAL}"
@@ -169,7 +167,7 @@ func (p *Parser) suggestProcedure(stage syntax.Value) string {
 	if stage.Has("stages") {
 		return stage.YAML()
 	}
-	keys := lists.NamesOf(stage.Entries, (*syntax.Entry).Pair)
+	keys := syntax.NamesOf(stage.Entries, (*syntax.Entry).Pair)
 	if stage.Kind == syntax.Scalar {
 		keys = []string{"rule: " + stage.YAML()}
 	} else if !stage.Has("rule") {
@@ -214,7 +212,7 @@ func (p *Parser) completeProcedure(own syntax.Value) (whole syntax.Value, isKnow
 		return own, own.Has("rule") || own.Has("stages")
 	}
 	base := lint.ProcedureIn(p.whole, named[0].Name)
-	rest := base.Lacking(lists.NamesOf(own.Entries, func(e *syntax.Entry) string { return e.Key })...)
+	rest := base.Lacking(syntax.NamesOf(own.Entries, func(e *syntax.Entry) string { return e.Key })...)
 	if own.Has("rule") && base.Has("stages") {
 		return own, true
 	}
@@ -303,7 +301,7 @@ func (p *Parser) rejectStrayTerms(plan syntax.Value, strays []syntax.Entry) {
 		return
 	}
 	all := slices.Concat(asSettings(plan.At("terms")).Entries, strays)
-	names := message.JoinWords(lists.NamesOf(strays, func(e *syntax.Entry) string { return e.Key }), "and")
+	names := message.JoinWords(syntax.NamesOf(strays, func(e *syntax.Entry) string { return e.Key }), "and")
 	hint := "to include " + names + " in the plan, use terms: " + flatText(all)
 	p.rejectKey(plan.KeyOf(strays[0]), "a plan", syntax.KeysOf["plan"], hint)
 	for _, e := range strays {

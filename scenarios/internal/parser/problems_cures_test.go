@@ -42,7 +42,7 @@ var cures = map[string][]string{
 // CuredDraft is for the test that plays the drafts.
 func CuredDraft(t *testing.T, name string) (s *model.Scenario, means []string) {
 	text := readDraft(t, name)
-	return testutil.Cured(t, text, cures[name]...), strings.Fields(text)[2:4]
+	return testutil.ParseAfterHints(t, text, cures[name]...), strings.Fields(text)[2:4]
 }
 
 func TestEachHintLeadsOut(t *testing.T) {
@@ -76,17 +76,19 @@ func TestEachHintLeadsOut(t *testing.T) {
 		{"[north,", fmt.Sprintf(limit, "{monitors: OSCE, buffer: 30, aid: yes}"), "", "", "", "", "",
 			"terms: {buffer: {quantity: 10..30, unit: km}, monitors: {choice: [UN, None, OSCE]}, aid: {flag: true}}\n"},
 	} {
-		t.Run(x[1], func(t *testing.T) { testutil.Cured(t, strings.Replace(testutil.ShortFile, x[0], x[1], 1), x[2:]...) })
+		t.Run(x[1], func(t *testing.T) {
+			testutil.ParseAfterHints(t, strings.Replace(testutil.ShortFile, x[0], x[1], 1), x[2:]...)
+		})
 	}
 }
 
 func TestAProcedureInAPlanMovesUpInOneRound(t *testing.T) {
-	_, err := parser.Parse("-", []byte(testutil.WithTexts("[A]", "[B], procedure: {rule: 2/3}")))
+	_, err := parser.Parse("-", []byte(testutil.FileWithPlans("[A]", "[B], procedure: {rule: 2/3}")))
 	const top = "procedures: {talks: {rule: majority, window: 5d}, for-p1: {rule: 2/3, window: 5d}}"
 	if !containsInOrder(fmt.Sprint(err), "procedure: talks in p0 and procedure: for-p1 in p1 … "+top) {
 		t.Errorf("got %v", err)
 	}
-	testutil.Cured(t, strings.Replace(testutil.WithTexts("[A], procedure: talks", "[B], procedure: for-p1"), testutil.ShortProcedure, top+"\n", 1))
+	testutil.ParseAfterHints(t, strings.Replace(testutil.FileWithPlans("[A], procedure: talks", "[B], procedure: for-p1"), testutil.ShortProcedure, top+"\n", 1))
 }
 
 func TestAHintFitsWhatIsWritten(t *testing.T) {
@@ -101,9 +103,9 @@ func TestAHintFitsWhatIsWritten(t *testing.T) {
 		{withRule("0"), `use "rule: majority" for more than half`},
 		{withRule("unanimous" + outsider), "also use rule: {consent_of: [north, south]}"},
 		{withRule("2/3" + outsider), "also use rule: {share: 2/3, among: [north, south]}"},
-		{testutil.WithTexts("{x: {}}"), "missing value"},
-		{testutil.WithTexts("{x: {a: 1, b: 2}}"), "for each part: terms: {x_a: 1, x_b: 2}"},
-		{withNeeds(testutil.WithTexts("[A b]"), "{aid: yes}"), "add to the scenario: terms: … and under plans.p0: terms: {a-b: true}"},
+		{testutil.FileWithPlans("{x: {}}"), "missing value"},
+		{testutil.FileWithPlans("{x: {a: 1, b: 2}}"), "for each part: terms: {x_a: 1, x_b: 2}"},
+		{withNeeds(testutil.FileWithPlans("[A b]"), "{aid: yes}"), "add to the scenario: terms: … and under plans.p0: terms: {a-b: true}"},
 	} {
 		if _, err := parser.Parse("-", []byte(x[0])); !containsInOrder(fmt.Sprint(err), x[1]) {
 			t.Errorf("%s: got %v, want %q", x[0], err, x[1])
@@ -115,8 +117,8 @@ func TestWhatAPersonMustChange(t *testing.T) {
 	for _, x := range [][4]string{ // a file, a path, its new value, and the edits
 		{testutil.ShortFile, "plans truce terms buffer", "15", "[plans truce terms buffer] [15 km]"},
 		{testutil.ShortFile, "terms", "{}", "[terms] [{}]"},
-		{testutil.WithTexts("{x: yes}"), "terms x title", "X", "[terms] [{x: {flag: true}}][terms x title] [X]"},
-		{testutil.WithTexts("[A b, C d]"), "plans p0 terms a-b", "false", "[plans p0 terms] [{A b: false, C d: true}]"},
+		{testutil.FileWithPlans("{x: yes}"), "terms x title", "X", "[terms] [{x: {flag: true}}][terms x title] [X]"},
+		{testutil.FileWithPlans("[A b, C d]"), "plans p0 terms a-b", "false", "[plans p0 terms] [{A b: false, C d: true}]"},
 	} {
 		got := ""
 		for _, e := range edit.Locate("", []byte(x[0])).AsWritten(edit.Edit{Path: strings.Fields(x[1]), Values: []string{x[2]}}) {

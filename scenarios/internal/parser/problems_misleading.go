@@ -8,7 +8,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
 	"github.com/parley-sim/parley/scenarios/internal/lint"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
@@ -26,7 +25,7 @@ func (p *Parser) checkRedLineWords(t *terms.Term, v syntax.Value, op terms.Op, l
 	if opposite == "" || !beginsWithWords || !strings.Contains(v.Path, ".red_lines") {
 		return
 	}
-	line := func(op terms.Op) string { return fmt.Sprintf("%s: %q", format.WriteText(t.ID), string(op)+" "+limit) }
+	line := func(op terms.Op) string { return fmt.Sprintf("%s: %q", spelling.WriteText(t.ID), string(op)+" "+limit) }
 	hint := fmt.Sprintf("to accept %s, use %s; to refuse it, use %s", v.Text, line(opposite), line(op))
 	p.Mislead(v.Pos, v.Path, hint, "this red line may be reversed: it refuses %s and accepts everything else",
 		v.Text)
@@ -45,7 +44,7 @@ func (p *Parser) checkPlanKeysInSet(id string, set syntax.Value) {
 				`an amendment can only change terms, and "lasts" is not a term`)
 		}
 		switch {
-		case t == nil || lint.Sets(plan.Draft.Terms, t.ID) || plan.Draft.LastsTerm == t.ID:
+		case t == nil || lint.SetsTerm(plan.Draft.Terms, t.ID) || plan.Draft.LastsTerm == t.ID:
 		case key == "replaces" && p.Scenario.Plan(e.Value.Text) == nil: // it names no plan, so it is an ordinary term
 		case key == "replaces": // only a warning, because such a file was valid before plans had this key
 			p.Doubt(set.KeyOf(e), "%q is read as a new term, because amendments cannot change what a plan replaces; %s",
@@ -71,7 +70,7 @@ func (p *Parser) howToChange(plan *model.Plan, key string, to *syntax.Node) stri
 	case isNewLength && d.LongestOf == nil && p.Inference.Find("length") == nil && p.Scenario.Charter.Term("length") == nil:
 		hint := fmt.Sprintf("use set: {length: %s} here, and lasts: length in the plan", to.YAML())
 		if d.Lasts > 0 {
-			hint += ", with length: " + format.WriteValue(terms.Span(d.Lasts)) + " among its terms"
+			hint += ", with length: " + spelling.WriteValue(terms.Span(d.Lasts)) + " among its terms"
 		}
 		if p.Inference == nil {
 			hint += `; under "terms", add length: {duration: any}`

@@ -19,7 +19,7 @@ func TestMisleadingLinesAreRefusedOrWarnedOf(t *testing.T) {
 		{text, "[Pull back 2,5 km]", "Pull back 2,5 km", `"Pull back 2,5 km"`},
 	} {
 		file := strings.Replace(testutil.ShortFile, x[0], x[1], 1)
-		testutil.Cured(t, file+testutil.Format2, x[2], x[3])
+		testutil.ParseAfterHints(t, file+testutil.Format2, x[2], x[3])
 		s, err := parser.Parse("-", []byte(file))
 		if err != nil {
 			t.Fatal(err)

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/scenarios/internal/lazy"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -58,7 +57,7 @@ func (p *Parser) suggest(v syntax.Value, known []string) string {
 		p.Respell(v, syntax.Respelling{To: same[0]})
 		p.noteOtherSign(v, same[0])
 	} else if len(same) > 1 {
-		return "did you mean " + message.JoinWords(lists.NamesOf(same, func(w *string) string { return message.Quote(*w) }), "or") + "?"
+		return "did you mean " + message.JoinWords(syntax.NamesOf(same, func(w *string) string { return message.Quote(*w) }), "or") + "?"
 	}
 	parts := separator().Split(v.Text, -1)
 	if len(same) == 0 && len(parts) > 1 && !slices.ContainsFunc(parts, func(w string) bool { return len(meanings(w)) == 0 }) {

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/parser"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -139,7 +138,7 @@ func TestIDs(t *testing.T) {
 func TestMeant(t *testing.T) {
 	_, err := parser.Parse("-", []byte(strings.NewReplacer("horizon", "horizont", "by: isle", "by: ilse").Replace(river)))
 	var wrong *model.Errors
-	if !errors.As(err, &wrong) || !slices.Equal(lists.NamesOf(wrong.Problems, func(p *model.Problem) string { return p.Meant }), []string{"horizon", "isle", "isle"}) {
+	if !errors.As(err, &wrong) || !slices.Equal(syntax.NamesOf(wrong.Problems, func(p *model.Problem) string { return p.Meant }), []string{"horizon", "isle", "isle"}) {
 		t.Errorf("got %v, want problems that mean horizon, isle and isle", err)
 	}
 }

@@ -10,7 +10,6 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/internal/lint"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
@@ -116,7 +115,7 @@ func (p *Parser) stage(v syntax.Value, name string) terms.Stage {
 		s.Members = p.someVoters(x)
 	}
 	if veto, given := v.Get("veto"); given && !v.Has("rule") {
-		p.Problem(veto.KeyPos, syntax.Child(v.Path, "rule"), "add a rule, such as rule: majority",
+		p.Problem(veto.KeyPos, syntax.ChildPath(v.Path, "rule"), "add a rule, such as rule: majority",
 			`"veto" requires "rule", because a unanimous vote gives every member a veto`)
 	}
 	x := p.Need(v, "rule", `a voting rule, such as "rule: unanimous" or "rule: majority"`)
@@ -141,7 +140,7 @@ func (p *Parser) stageNames(plan *model.Plan) []string {
 	if proc == nil {
 		return nil
 	}
-	return lists.NamesOf(proc.Stages, func(s *terms.Stage) string { return s.Name })
+	return syntax.NamesOf(proc.Stages, func(s *terms.Stage) string { return s.Name })
 }
 
 // Rule reads a rule, or the name of a rule. If the rule has a mistake, the result has no Kind.
@@ -165,7 +164,7 @@ func (p *Parser) Rule(v syntax.Value) (r terms.Rule) {
 // scenario has, such as unanimous.
 func (p *Parser) findRule(v syntax.Value) terms.Rule {
 	if r, known := p.rules.find(p, v); known {
-		p.used[syntax.Child("rules", v.Text)] = true
+		p.used[syntax.ChildPath("rules", v.Text)] = true
 		return r
 	}
 	return p.shortRule(v)

@@ -110,10 +110,10 @@ func validFiles(t *testing.T) map[string]string {
 	}
 	eachForm(func(short, _ string) { all[short] = formFile(short) })
 	for _, x := range impliedForms {
-		all[x[0]] = testutil.TwinFile(x[0])
+		all[x[0]] = testutil.FileOfParts(x[0])
 	}
 	for _, short := range []string{"adopted", "{outcome: adopted}", "[{is: open, at: 1d}]"} {
-		all[short] = testutil.TwinFile("plans: {p: {}} | expect: " + short)
+		all[short] = testutil.FileOfParts("plans: {p: {}} | expect: " + short)
 	}
 	all["Starter"] = scenarios.Starter
 	for name := range 20 {

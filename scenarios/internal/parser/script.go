@@ -56,7 +56,7 @@ func (p *Parser) step(v syntax.Value) model.Step {
 	if verb == string(terms.VerbPropose) {
 		p.checkRedefinition(v)
 	}
-	if syntax.IsMove(verb) {
+	if syntax.IsMoveVerb(verb) {
 		s.Move, s.By = p.move(terms.Verb(verb), v), p.capitalsOfMove(terms.Verb(verb), v)
 		p.joint(&s, v)
 		s.NoWait = syntax.ReadKey(v, "waits", p.doesNotWait)
@@ -89,7 +89,7 @@ func (p *Parser) step(v syntax.Value) model.Step {
 func (p *Parser) verb(v syntax.Value) string {
 	what, example, allowed := "step", "{at: 6h, consent: truce, by: kyiv}", syntax.Verbs()
 	if v.Path == "" {
-		what, example, allowed = "move", "{consent: truce}", syntax.Words(terms.Verbs())
+		what, example, allowed = "move", "{consent: truce}", syntax.AsStrings(terms.Verbs())
 	}
 	if v.Kind != syntax.Mapping {
 		text := fmt.Sprintf("a %s must be a mapping such as %s, not %s", what, example, v.Describe())
@@ -134,7 +134,7 @@ func (p *Parser) rejectVerbless(v syntax.Value, allowed []string) {
 	if v.Has("admit") || v.Has("expel") {
 		hint = "capitals can be admitted or expelled only in a cluster (see docs/engineers/members.md)"
 	}
-	moves, faults := message.CommaList(syntax.Words(terms.Verbs())), message.CommaList(syntax.Words(model.FaultKinds()))
+	moves, faults := message.CommaList(syntax.AsStrings(terms.Verbs())), message.CommaList(syntax.AsStrings(syntax.FaultKinds()))
 	if v.Path == "" {
 		p.Problem(key.Pos, v.Path, p.orManual(hint), "missing or unknown move (available: %s)", moves)
 		return
@@ -248,7 +248,7 @@ func (p *Parser) move(verb terms.Verb, f syntax.Value) *terms.Move {
 			about = noPlan
 		}
 		c := p.condition(x, about)
-		if m.If = &c; lint.ContainsNot(&c) {
+		if m.If = &c; lint.HasNegation(&c) {
 			p.Reject(x, `"not: true" is not allowed under "if", because negated conditions could contradict each other`)
 		}
 	}
@@ -294,7 +294,7 @@ func (p *Parser) amend(m *terms.Move, f syntax.Value) {
 		p.Reject(f, `the amendment changes nothing; add "set: {term: value}" or "drop: [term]"`)
 	}
 	for _, term := range m.Drop {
-		if lint.Sets(m.Set, term) {
+		if lint.SetsTerm(m.Set, term) {
 			p.Reject(f.At("drop"), `term %q is both set and dropped; remove it from either "set" or "drop"`, term)
 		}
 	}
@@ -346,7 +346,7 @@ func (p *Parser) confirmOrObject(m *terms.Move, what, f syntax.Value) {
 	}
 	of, against := syntax.ReadKey(f, "of", p.planID), syntax.ReadKey(f, "against", p.oneCapital)
 	if m.Step != "" {
-		by := lint.Doers(p.Scenario.Plan(m.Plan), t) // none if the step has a mistake, which has been reported
+		by := lint.DoersOfStep(p.Scenario.Plan(m.Plan), t) // none if the step has a mistake, which has been reported
 		if of != "" && of != m.Plan {
 			p.Reject(f.At("of"), `obligation %q belongs to plan %q, not %q; remove "of"`, t, m.Plan, of)
 		}
@@ -360,7 +360,7 @@ func (p *Parser) confirmOrObject(m *terms.Move, what, f syntax.Value) {
 // isMisspelled reports whether a word is probably one of the known words, with a mistake.
 func (p *Parser) isMisspelled(v syntax.Value, known []string) bool {
 	p.AddWork(v.Pos, syntax.NodeWork*len(known))
-	return syntax.Suggest(v.Text, known) != "" || len(syntax.SameWords(v.Text, known)) > 0
+	return syntax.SpellingHint(v.Text, known) != "" || len(syntax.SameWords(v.Text, known)) > 0
 }
 
 // report reads the report of a violation. The value of "report" is the plan, a term that was
@@ -383,7 +383,7 @@ func (p *Parser) report(m *terms.Move, what, f syntax.Value) {
 			}
 		case first && (strings.ContainsAny(t, " \n") || len(syntax.SameWords(t, known)) == 0):
 			if m.Incident = p.Word(v); !strings.ContainsAny(t, " \n") && p.isMisspelled(v, known) {
-				p.Doubt(v, "%s is not a plan or term, so it is read as the text of the accusation; %s", message.Quote(t), syntax.Suggest(t, known))
+				p.Doubt(v, "%s is not a plan or term, so it is read as the text of the accusation; %s", message.Quote(t), syntax.SpellingHint(t, known))
 			}
 		default:
 			p.rejectUnknown(v, "plan or term", known)
@@ -400,7 +400,7 @@ func (p *Parser) report(m *terms.Move, what, f syntax.Value) {
 func (p *Parser) planOfReport(m *terms.Move, what syntax.Value) string {
 	var plans []string
 	for _, plan := range p.Scenario.Plans {
-		if !slices.ContainsFunc(m.Of, func(term string) bool { return !lint.Sets(plan.Draft.Terms, term) }) {
+		if !slices.ContainsFunc(m.Of, func(term string) bool { return !lint.SetsTerm(plan.Draft.Terms, term) }) {
 			plans = append(plans, plan.ID)
 		}
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/parser"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
-	"github.com/parley-sim/parley/scenarios/model"
 )
 
 func TestTheSheetFitsAPageAndNamesEachStep(t *testing.T) {
@@ -20,7 +19,7 @@ func TestTheSheetFitsAPageAndNamesEachStep(t *testing.T) {
 	if wide := regexp.MustCompile(`.{81,}`).FindString(message.Sheet); wide != "" {
 		t.Errorf("more than 80 columns: %s", wide)
 	}
-	steps := model.SheetFor([]model.Problem{{Detail: message.Detail{Topic: message.SheetOnSteps}}})
+	steps := message.SheetFor(message.SheetOnSteps)
 	for _, verb := range syntax.Verbs() {
 		if !regexp.MustCompile(` ` + verb + `[:,.]`).MatchString(steps) {
 			t.Errorf("the sheet lacks %q", verb)

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 )
@@ -38,7 +37,7 @@ func (p *Parser) perPlan(v syntax.Value) []syntax.Value {
 	if len(copies) == 0 {
 		p.Reject(v.At(key), "expected at least one plan")
 	} else if len(copies) > 1 && syntax.ReadKey(v, "not", p.Bool) {
-		parts := strings.Join(lists.NamesOf(copies, func(x *syntax.Value) string { return x.YAML() }), ", ")
+		parts := strings.Join(syntax.NamesOf(copies, func(x *syntax.Value) string { return x.YAML() }), ", ")
 		hint := fmt.Sprintf(`for "neither", use {any: [%s], not: true}; for "not both", use {all: [%[1]s], not: true}`, parts)
 		p.Problem(v.At(key).Pos, v.Path, hint, `a list of plans with "not" is ambiguous: it could mean "neither" or "not both"`)
 		return nil
@@ -59,8 +58,8 @@ func (p *Parser) perItem(v syntax.Value, key string) (copies []syntax.Value) {
 func (p *Parser) checkOnePlan(verb string, what syntax.Value) {
 	plans := what.AsList()
 	isPlan := func(x syntax.Value) bool { return p.Scenario.Plan(p.withPlanID(x).Text) != nil }
-	if len(plans) > 1 && lists.Every(plans, isPlan) {
-		moves := lists.NamesOf(plans, func(x *syntax.Value) string { return verb + ": " + x.YAML() })
+	if len(plans) > 1 && syntax.Every(plans, isPlan) {
+		moves := syntax.NamesOf(plans, func(x *syntax.Value) string { return verb + ": " + x.YAML() })
 		p.Reject(what, "a move applies to a single plan; use separate steps with %s", message.JoinWords(moves, "and"))
 	}
 }

@@ -6,8 +6,6 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
@@ -76,7 +74,7 @@ func (w *expectationWriter) longMapping(n *syntax.Node) *syntax.Node {
 	if named == nil && !hasState {
 		return n
 	}
-	isOfPlan := lists.Every(details, func(e syntax.Entry) bool { return syntax.IsAmong(e.Key, syntax.KeysOf["planExpectation"]) })
+	isOfPlan := syntax.Every(details, func(e syntax.Entry) bool { return syntax.IsAmong(e.Key, syntax.KeysOf["planExpectation"]) })
 	if !isOfPlan || slices.ContainsFunc(n.Entries, func(e syntax.Entry) bool { return w.isTerm(e.Key) }) {
 		return n
 	}
@@ -143,7 +141,7 @@ func (p *Parser) rejectsPlanless(v syntax.Value) bool {
 	if state.Kind != syntax.Scalar || !resemblesState(state.Text) {
 		return false
 	}
-	hint := "name one, as in {" + format.WriteText(p.Scenario.Plans[0].ID) + ": " + state.YAML() + "}"
+	hint := "name one, as in {" + spelling.WriteText(p.Scenario.Plans[0].ID) + ": " + state.YAML() + "}"
 	p.Problem(v.Pos, v.Path, hint, "the expectation needs a plan, because the file has several (%s)", message.CommaList(p.planWords()))
 	return true
 }

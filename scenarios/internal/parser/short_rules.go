@@ -6,9 +6,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
 	"github.com/parley-sim/parley/scenarios/internal/lint"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
@@ -64,7 +62,7 @@ func (p *Parser) rejectRule(v syntax.Value, known []string) {
 	if n, err := spelling.Whole(v.Text); err == nil && n > 0 && n <= int64(len(p.everyone())) {
 		hint = fmt.Sprintf("to require at least that many consents, use rule: {yes: %d}", n)
 	} else if isShare(rest) {
-		hint = "use rule: " + format.WriteText(rest)
+		hint = "use rule: " + spelling.WriteText(rest)
 	} else if rest == key && syntax.MeantWord(v.Text, known) != "" {
 		hint = p.suggest(v, known)
 	}
@@ -78,7 +76,7 @@ func (p *Parser) addVeto(s *terms.Stage, stage syntax.Value) {
 	v := stage.At("veto")
 	namesNobody := p.isKeyword(v, "true", "yes", "false", "no", "none") || len(v.AsList()) == 0
 	if namesNobody {
-		hint := "remove the key if nobody has a veto; to give every member one, use veto: " + format.WriteList(s.Members, format.WriteText)
+		hint := "remove the key if nobody has a veto; to give every member one, use veto: " + spelling.WriteList(s.Members, spelling.WriteText)
 		p.Problem(v.Pos, v.Path, hint, "expected a list of capitals with a veto")
 	}
 	veto := terms.Rule{Kind: terms.RuleNoObjectionFrom, Capitals: p.someCapitals(v)}
@@ -97,19 +95,19 @@ func (p *Parser) addVeto(s *terms.Stage, stage syntax.Value) {
 // checkVetoHolders reports those that are no members. As members they would count for the rule, so the
 // hint also says how to keep that as it is.
 func (p *Parser) checkVetoHolders(s *terms.Stage, v syntax.Value, holders []string) {
-	all := lists.Union(s.Members, holders...)
+	all := syntax.Union(s.Members, holders...)
 	if len(all) == len(s.Members) || len(s.Members) == 0 {
 		return
 	}
-	hint := "use members: " + format.WriteList(all, format.WriteText)
-	members, share := format.WriteList(s.Members, format.WriteText), s.Rule.Share()
+	hint := "use members: " + spelling.WriteList(all, spelling.WriteText)
+	members, share := spelling.WriteList(s.Members, spelling.WriteText), s.Rule.Share()
 	if s.Rule.Strict {
 		share = "> " + share
 	}
 	if s.Rule.Kind == terms.RuleUnanimous {
 		hint += "; to require consent from only the other members, also use rule: {consent_of: " + members + "}"
 	} else if s.Rule.Of == terms.Members && s.Rule.Among == nil {
-		hint += "; to count only the other members' votes, also use rule: {share: " + format.WriteText(share) + ", among: " + members + "}"
+		hint += "; to count only the other members' votes, also use rule: {share: " + spelling.WriteText(share) + ", among: " + members + "}"
 	}
 	p.Problem(v.Pos, v.Path, hint, `only members can have a veto, but "members" does not include %s`,
 		message.JoinWords(all[len(s.Members):], "and"))

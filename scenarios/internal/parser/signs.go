@@ -53,7 +53,7 @@ const mergedNames = "%s is read as %s, because symbols in names are ignored; to 
 	`such as "plus" or "minus"`
 
 // warnOfOtherSign warns if a word has found an inferred term only because its id lacks a sign.
-func (p *Parser) warnOfOtherSign(word syntax.Value, t *Inferred) {
+func (p *Parser) warnOfOtherSign(word syntax.Value, t *InferredTerm) {
 	if DiffersInSign(word.Text, t.name.Text) {
 		p.Doubt(word, mergedNames, message.Quote(word.Text), message.Quote(t.name.Text))
 	}

@@ -7,8 +7,6 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
@@ -51,7 +49,7 @@ func (p *Parser) term(id string, v syntax.Value) terms.Term {
 			v.Describe(), message.CommaList(syntax.KeysOf["term"]))
 	}
 	p.checkMapping(v, "a term", syntax.KeysOf["term"])
-	kinds := syntax.Words([]terms.Kind{terms.KindFlag, terms.KindChoice, terms.KindQuantity, terms.KindDuration, terms.KindSet})
+	kinds := syntax.AsStrings([]terms.Kind{terms.KindFlag, terms.KindChoice, terms.KindQuantity, terms.KindDuration, terms.KindSet})
 	given := slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool { return !v.Has(kind) })
 	if len(given) != 1 {
 		hint, found := kindHint, ""
@@ -63,7 +61,7 @@ func (p *Parser) term(id string, v syntax.Value) terms.Term {
 	}
 	t.Kind = terms.Kind(given[0])
 	x := v.At(given[0])
-	isAny := x.Kind == syntax.Null || x.Text == format.Anything || p.isKeyword(x, format.Anything)
+	isAny := x.Kind == syntax.Null || x.Text == spelling.AnyValue || p.isKeyword(x, spelling.AnyValue)
 	switch {
 	case t.Kind == terms.KindFlag:
 		p.CheckTrue(x)
@@ -73,7 +71,7 @@ func (p *Parser) term(id string, v syntax.Value) terms.Term {
 		t.Min, t.Max = p.quantities(&t, x)
 	case t.Kind == terms.KindDuration && !isAny:
 		if t.Durations = distinct(p, x.AsItems(), p.length); len(t.Durations) == 0 {
-			p.Reject(x, `expected at least one duration, or "duration: %s"`, format.Anything)
+			p.Reject(x, `expected at least one duration, or "duration: %s"`, spelling.AnyValue)
 		}
 		p.warnOfEqualLengths(&t, x)
 	case t.Kind == terms.KindSet && !isAny:
@@ -183,13 +181,13 @@ func (p *Parser) findTerm(v syntax.Value) *terms.Term {
 // useTerm does the same as findTerm, and also marks the term as used: for a value, a score or a
 // pledge. A term that is never used gets a warning.
 func (p *Parser) useTerm(v syntax.Value) *terms.Term {
-	p.used[syntax.Child("terms", v.Text)] = true
+	p.used[syntax.ChildPath("terms", v.Text)] = true
 	return p.findTerm(v)
 }
 
 // termWords lists the ids of all terms.
 func (p *Parser) termWords() []string {
-	return lists.NamesOf(p.Scenario.Charter.Terms, func(t *terms.Term) string { return t.ID })
+	return syntax.NamesOf(p.Scenario.Charter.Terms, func(t *terms.Term) string { return t.ID })
 }
 
 // termIDs reads a term or a list of terms, and returns the ids.
@@ -264,7 +262,7 @@ func (p *Parser) test(t *terms.Term, v syntax.Value) terms.Test {
 	}
 	t = p.usedAs(t, p.useInTest(t, v))
 	written := v
-	if op, operand, found := format.CutSign(v.Text); found {
+	if op, operand, found := spelling.CutComparisonSign(v.Text); found {
 		q.Op, v = op, v.WithText(operand, v.Pos)
 	}
 	if ordered := t.Kind == terms.KindQuantity || t.Kind == terms.KindDuration; ordered && written.Kind == syntax.Scalar {

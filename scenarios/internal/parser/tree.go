@@ -60,7 +60,7 @@ type builder struct {
 func (b *builder) build(from *yamltree.Node, level int) *syntax.Node {
 	n := &syntax.Node{Kind: syntax.Scalar, Text: from.Text, Pos: model.Position(from.Pos), Flow: from.Flow}
 	n.Quoted = from.Kind == yamltree.Scalar && !from.Plain
-	n.Cut = syntax.CutOff(from)
+	n.Cut = syntax.CommentInValue(from)
 	b.countNode(n, n.Pos, level)
 	if from.Tag == "!" {
 		b.p.DoubtAt(n.Pos, "", `YAML ignores a leading !, so this is read as %s; use != for "not equal", or quote the value`,

@@ -11,9 +11,10 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/edit"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/parser"
+	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/internal/testutil"
+	"github.com/parley-sim/parley/scenarios/model"
 	"go.yaml.in/yaml/v4"
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
@@ -133,7 +134,7 @@ func TestTextsStay(t *testing.T) {
 // TestColonInBraces checks texts that are not YAML, but that the first releases have read.
 func TestColonInBraces(t *testing.T) {
 	d, err := parser.ReadDocument("-", []byte("{say: Our answer: yes, title: We ask:, at: 15:00, text: a: b}"))
-	if err != nil || !slices.Equal(lists.NamesOf(d.Items, func(x **parser.Document) string { return (*x).Text }), []string{"Our answer: yes", "We ask:", "15:00", "a: b"}) {
+	if err != nil || !slices.Equal(syntax.NamesOf(d.Items, func(x **model.Document) string { return (*x).Text }), []string{"Our answer: yes", "We ask:", "15:00", "a: b"}) {
 		t.Errorf("got %+v, %v; want four texts with their colons", d, err)
 	}
 }

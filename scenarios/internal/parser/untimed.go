@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -65,10 +64,10 @@ func (p *Parser) nextTime(steps []syntax.Value) *model.Span {
 
 // timeToFollow returns the time of the last step that was read. The next one can follow only a fixed time.
 func (p *Parser) timeToFollow(above, next syntax.Value) terms.Duration {
-	s, path := p.Scenario, syntax.Child(next.Path, "at")
+	s, path := p.Scenario, syntax.ChildPath(next.Path, "at")
 	switch last := &s.Script[len(s.Script)-1]; {
 	case above.Has("when"):
-		same := strings.Join(lists.NamesOf(above.Only([]string{"at", "when", "after"}).Entries, (*syntax.Entry).Pair), ", ")
+		same := strings.Join(syntax.NamesOf(above.Only([]string{"at", "when", "after"}).Entries, (*syntax.Entry).Pair), ", ")
 		hint := `add a time, such as "at: day 3", or repeat the condition: ` + same + p.formatHintIfTimed(len(s.Script))
 		p.Problem(next.Pos, path, hint, "the step needs a time, because the step above waits for a condition")
 	case last.At == nil: // it has a mistake
@@ -81,8 +80,8 @@ func (p *Parser) timeToFollow(above, next syntax.Value) terms.Duration {
 	return 0
 }
 
-// WithTimes returns a file in which some steps have their implied times.
-func WithTimes(root *syntax.Node, times []ImpliedTime) *syntax.Node {
+// WithImpliedTimes returns a file in which some steps have their implied times.
+func WithImpliedTimes(root *syntax.Node, times []ImpliedTime) *syntax.Node {
 	if len(times) == 0 || root.Steps() == nil {
 		return root
 	}

@@ -71,7 +71,7 @@ func readOneOf[T ~string](p *Parser, v syntax.Value, key, what string, known ...
 // oneOf reads a word that must be one of the known ones. The parameter "what" is the kind of word,
 // such as "role", for messages.
 func oneOf[T ~string](p *Parser, v syntax.Value, what string, known []T) T {
-	t, all := p.Word(v), syntax.Words(known)
+	t, all := p.Word(v), syntax.AsStrings(known)
 	if !slices.Contains(all, t) {
 		p.Problem(v.Pos, v.Path, p.suggest(v, all), "unknown %s %s (available: %s)", what, message.Quote(t), message.CommaList(all))
 		return ""

@@ -9,8 +9,8 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/edit"
-	"github.com/parley-sim/parley/scenarios/internal/format"
 	"github.com/parley-sim/parley/scenarios/internal/parser"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 )
 
 // oddText joins pieces that mean something in YAML, or to the parser.
@@ -54,7 +54,7 @@ func TestWhatIsWrittenIsReadBack(t *testing.T) {
 			if test.Op == terms.OpIn && r.IntN(3) == 0 {
 				test.Values = append(test.Values, x.Value)
 			}
-			limit, values = append(limit, test), append(values, format.WriteText(x.Term)+": "+format.WriteValue(x.Value))
+			limit, values = append(limit, test), append(values, spelling.WriteText(x.Term)+": "+spelling.WriteValue(x.Value))
 		}
 		src := fmt.Sprintf(`scenario: x
 title: %s
@@ -63,7 +63,7 @@ terms: {a: {choice: [%s, other]}, b: {quantity: -50000..50000}, c: {duration: an
 procedures: {p: {stages: [{rule: unanimous}]}}
 plans: {p: {lasts: forever, terms: {%s}}}
 script: [{at: 0h, propose: p, by: "no"}]
-`, format.WriteText(title), format.WriteTests(limit), format.WriteText(option), strings.Join(values, ", "))
+`, spelling.WriteText(title), spelling.WriteTests(limit), spelling.WriteText(option), strings.Join(values, ", "))
 		s, err := parser.Parse("-", []byte(src))
 		if err != nil {
 			t.Fatalf("seed %d: %v\n%s", seed, err, src)
@@ -110,7 +110,7 @@ plans: {a: {working: true, terms: {line: river, buffer: 5}}, b: {based_on: a}, c
 	}
 	river := terms.Choice("river")
 	for name, c := range map[string][2]any{
-		"firm limits come first": {format.WriteTests(north.RedLines[0]) + format.WriteTests(north.RedLines[1]), "{line: ridge}{line: road}"},
+		"firm limits come first": {spelling.WriteTests(north.RedLines[0]) + spelling.WriteTests(north.RedLines[1]), "{line: ridge}{line: road}"},
 		"marks":                  {[]bool{north.IsUnsure("red_lines", 0), north.IsUnsure("red_lines", 1), north.IsUnsure("needs", 0), fewer.IsUnsure("red_lines", 0)}, []bool{false, true, true, true}},
 		"lines":                  {[]int{line("red_lines", 0), line("red_lines", 1), line("needs", 0)}, []int{8, 7, 7}},
 		"points":                 {[]any{north.Unsure.WalkAway, north.Unsure.Scores}, []any{true, []string{"line", "buffer"}}},

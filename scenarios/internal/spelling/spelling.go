@@ -1,5 +1,5 @@
 // Package spelling reads lengths, dates, numbers and shares as people write them. The file, the
-// form and the flags all use these readers.
+// form and the flags all use these readers. write.go writes values so that they are read back unchanged.
 //
 // If a spelling has one meaning, it is read. If it has two, the error is an [*Ambiguous], which
 // names both. What a released file could say keeps its meaning: [Thousands] and [Minutes] find

@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/scenarios/internal/format"
 	"github.com/parley-sim/parley/scenarios/internal/lazy"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
@@ -23,8 +22,8 @@ func (p *Reader) EndsAtComma(v Value, i int) bool {
 	if first == i || owner.Value.Kind != Scalar {
 		return false
 	}
-	if i == first+1 || !v.Entries[i-1].Bare || len(p.Problems) == 0 || !IsInside(Child(v.Path, owner.Key), p.Problems[len(p.Problems)-1].Path) {
-		p.Problem(v.Entries[i].Pos, Child(v.Path, owner.Key), commaHint(owner, v.Entries[first+1:]), "a comma ends the value, so %s is read as a key", message.Quote(v.Entries[i].Key))
+	if i == first+1 || !v.Entries[i-1].Bare || len(p.Problems) == 0 || !IsPathInside(ChildPath(v.Path, owner.Key), p.Problems[len(p.Problems)-1].Path) {
+		p.Problem(v.Entries[i].Pos, ChildPath(v.Path, owner.Key), commaHint(owner, v.Entries[first+1:]), "a comma ends the value, so %s is read as a key", message.Quote(v.Entries[i].Key))
 	}
 	return true
 }
@@ -66,7 +65,7 @@ func numberHint(key, written string) string {
 			} else if err != nil {
 				return number
 			}
-			return format.WriteNumber(n)
+			return spelling.WriteNumber(n)
 		})
 	}
 	if strings.HasPrefix(written, ">") {
@@ -91,7 +90,7 @@ func (p *Reader) CheckOptionComma(v Value, i int) {
 	before := v.Entries[i-1]
 	hint := "quote titles that contain a comma: " + before.Key + ": " + strconv.Quote(before.Value.Text+", "+e.Key)
 	if strings.Contains(e.Key, " ") {
-		p.Problem(e.Pos, Child(v.Path, before.Key), hint, "a comma ends the title, so %s would be read as another option",
+		p.Problem(e.Pos, ChildPath(v.Path, before.Key), hint, "a comma ends the title, so %s would be read as another option",
 			message.Quote(e.Key))
 	} else {
 		p.Doubt(v.KeyOf(e),

@@ -5,14 +5,13 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/scenarios/internal/format"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // This file reads and copies a tree before the parser has checked or respelled it.
 
+// WordAt returns a node with one word, at a position of the file.
 func WordAt(text string, at model.Position) *Node { return &Node{Kind: Scalar, Text: text, Pos: at} }
 
 // Pairs returns the entries of a mapping, and none for any other node or nil.
@@ -94,7 +93,7 @@ func (n *Node) SaysSame(other *Node) bool {
 	plain := func(n *Node) []string {
 		parts := []string{n.YAML()}
 		if n.Kind == Mapping {
-			parts = lists.NamesOf(n.Entries, (*Entry).Pair)
+			parts = NamesOf(n.Entries, (*Entry).Pair)
 		}
 		for i, part := range parts {
 			parts[i] = strings.ToLower(strings.ReplaceAll(part, " ", ""))
@@ -109,10 +108,10 @@ func (n *Node) SaysSame(other *Node) bool {
 func (n *Node) AsTyped() string {
 	switch {
 	case n.Kind == List:
-		return "[" + strings.Join(lists.NamesOf(n.Entries, func(e *Entry) string { return e.Value.AsTyped() }), ", ") + "]"
+		return "[" + strings.Join(NamesOf(n.Entries, func(e *Entry) string { return e.Value.AsTyped() }), ", ") + "]"
 	case n.Kind == Mapping:
-		pair := func(e *Entry) string { return format.WriteText(e.Key) + ": " + e.Value.AsTyped() }
-		return "{" + strings.Join(lists.NamesOf(n.Entries, pair), ", ") + "}"
+		pair := func(e *Entry) string { return spelling.WriteText(e.Key) + ": " + e.Value.AsTyped() }
+		return "{" + strings.Join(NamesOf(n.Entries, pair), ", ") + "}"
 	case n.Quoted:
 		return strconv.Quote(n.Text)
 	case n.Kind == Null, strings.ContainsAny(n.Text, ",[]{}#?>|\n"), strings.Contains(n.Text+" ", ": "):

@@ -88,15 +88,15 @@ var VerbKeys = map[string][]string{
 }
 
 // Verbs lists all verbs of the script: moves such as "propose", and faults such as "crash".
-func Verbs() []string { return append(Words(terms.Verbs()), Words(model.FaultKinds())...) }
+func Verbs() []string { return append(AsStrings(terms.Verbs()), AsStrings(FaultKinds())...) }
 
-// IsMove reports whether a verb of the script is a move of a capital, and not a fault.
-func IsMove(verb string) bool { return slices.Contains(terms.Verbs(), terms.Verb(verb)) }
+// IsMoveVerb reports whether a verb of the script is a move of a capital, and not a fault.
+func IsMoveVerb(verb string) bool { return slices.Contains(terms.Verbs(), terms.Verb(verb)) }
 
 // keysOfVerb lists all keys that a step with this verb can have.
 func keysOfVerb(verb string) []string {
 	keys := []string{verb, "at", "when", "after", "settle"}
-	if IsMove(verb) {
+	if IsMoveVerb(verb) {
 		keys = append(keys, "by", "saying", ShortKeys["saying"], "retry", "waits")
 	}
 	if verb == string(terms.VerbAmend) {
@@ -118,3 +118,11 @@ func StepKeys(verb string) []string { return keysOfVerb(verb) }
 
 // ProposalKeys are the keys with which a proposal defines its plan.
 var ProposalKeys = []string{"terms", "set", "lasts", "title", "replaces", "procedure"}
+
+// FaultKinds lists all kinds of faults.
+func FaultKinds() []model.FaultKind {
+	return []model.FaultKind{
+		model.FaultCut, model.FaultIsolate, model.FaultPartition, model.FaultSlow, model.FaultDrop, model.FaultHeal, model.FaultHold,
+		model.FaultRelease, model.FaultCrash, model.FaultRestart, model.FaultWipe, model.FaultChair, model.FaultTimeout,
+	}
+}

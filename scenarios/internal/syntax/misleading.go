@@ -10,7 +10,7 @@ import (
 func (p *Reader) Mislead(pos model.Position, path, hint, format string, args ...any) {
 	if len(p.Warnings) < 3*MaxProblems {
 		w := p.NewProblem(pos, path, hint, fmt.Sprintf(format, args...))
-		w.Misread, w.Misleads = true, true
+		w.Misread, w.Detail.Misleads = true, true
 		p.Warnings = append(p.Warnings, w)
 	}
 }
@@ -18,7 +18,7 @@ func (p *Reader) Mislead(pos model.Position, path, hint, format string, args ...
 // RefuseMisleading makes mistakes of those warnings under format 2. Some are found before the format is known.
 func (p *Reader) RefuseMisleading() {
 	for _, w := range p.Warnings {
-		if p.Format2 && w.Misleads {
+		if p.Format2 && w.Detail.Misleads {
 			p.Problem(w.Pos, w.Path, w.Hint, "%s", w.Text)
 		}
 	}

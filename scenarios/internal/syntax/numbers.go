@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/format"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 )
 
@@ -14,7 +13,7 @@ import (
 func ReadNumber(t string, units ...string) (terms.Number, error) {
 	n, err := spelling.Number(t, units...)
 	if other, ok := spelling.Thousands(t); ok && err == nil {
-		return 0, &spelling.Ambiguous{Written: t, Readings: [2]spelling.Reading{{Write: format.WriteNumber(n)}, {Write: other.String()}}}
+		return 0, &spelling.Ambiguous{Written: t, Readings: [2]spelling.Reading{{Write: spelling.WriteNumber(n)}, {Write: other.String()}}}
 	}
 	return n, err
 }
@@ -90,7 +89,7 @@ func (p *Reader) Amount(t *terms.Term, v Value) terms.Number {
 	large := t.ID != "" && (t.Max >= 1000*terms.One || n%terms.One == 0)
 	if doubtful && n != 0 && (t.Min == t.Max || other >= t.Min && other <= t.Max || large) {
 		p.DoubtNotation(v, "the dot in %s is read as a decimal point; use %s if that is intended, or %s if not",
-			v.Text, format.WriteNumber(n), other)
+			v.Text, spelling.WriteNumber(n), other)
 	}
 	return n
 }
@@ -104,7 +103,7 @@ func (p *Reader) WarnOfList(t *terms.Term, v Value, read terms.Value) {
 	}
 	if t.Kind == terms.KindQuantity && b != "" && allowed(a) && allowed(b) {
 		p.DoubtNotation(v, "the comma in %s is read as a decimal separator; use %s if that is intended, or [%s, %s] for a list",
-			v.Text, format.WriteNumber(read.Quantity), a, b)
+			v.Text, spelling.WriteNumber(read.Quantity), a, b)
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -16,9 +15,9 @@ const MaxProblems = 200
 
 // addFixes adds alternative fixes. [model.Problem.String] gives each its own line. Text remains one line, for JSON and the editor.
 func addFixes(p *model.Problem, fixes []string) {
-	fixes = lists.NamesOf(fixes, func(fix *string) string { return message.Printable(*fix) })
-	p.Headline = p.Text
-	p.Footer = "\n    " + strings.Join(fixes, ",\n    or ")
+	fixes = NamesOf(fixes, func(fix *string) string { return message.Printable(*fix) })
+	p.Detail.Headline = p.Text
+	p.Detail.Footer = "\n    " + strings.Join(fixes, ",\n    or ")
 	p.Text += "; " + strings.Join(fixes, ", or ")
 }
 
@@ -51,40 +50,41 @@ type Reader struct {
 	Guesses     []model.Problem                 // misspelled keys, from earlier passes and from this one
 	Broken      map[string]bool                 // the ids that were refused where they were defined
 	reported    map[string]int                  // by kind: the problem that stands for all of its kind: see rejectOnce
-	BadGuesses  map[model.Position]bool         // the words for which nothing is suggested: see problems_guesses.go
-	Format2     bool                            // see format.go
+	BadGuesses  map[model.Position]bool         // the words for which nothing is suggested: see parser/problems_guesses.go
+	Format2     bool                            // see parser/format.go
 	BadTimes    bool                            // the start or the horizon has a mistake, so no time can be compared with them
 	Linting     bool                            // the file has no mistakes, and only warnings are added
 }
 
+// NewReader returns a reader whose problems name this file.
 func NewReader(file string) *Reader {
 	return &Reader{File: file, Meant: map[model.Position]Respelling{}, Broken: map[string]bool{}, reported: map[string]int{}}
 }
 
-// Stopped is the value of the panic that ends the reading of a file. [parser.Parser.Catch] recovers it.
-type Stopped struct{}
+// ReadingStopped is the value of the panic that ends the reading of a file. [parser.Parser.Catch] recovers it.
+type ReadingStopped struct{}
 
 // Problem records what is wrong with the value at a path. It ignores a value that has a problem
 // already, and everything inside this value: the first mistake often causes the others. Too many
 // problems end the reading.
 func (p *Reader) Problem(pos model.Position, path, hint, format string, args ...any) {
 	if slices.ContainsFunc(p.Problems, func(x model.Problem) bool {
-		return IsInside(path, x.Path)
+		return IsPathInside(path, x.Path)
 	}) {
 		return
 	}
 	if len(p.Problems) >= MaxProblems+min(len(p.Respellings), 10*MaxProblems) { // what is respelled is no problem in the next pass
 		p.More = true
-		panic(Stopped{})
+		panic(ReadingStopped{})
 	}
 	x := p.NewProblem(pos, path, hint, fmt.Sprintf(format, args...))
-	x.Written, x.Meant = p.Meant[pos].from, p.Meant[pos].To
+	x.Detail.Written, x.Meant = p.Meant[pos].from, p.Meant[pos].To
 	delete(p.Meant, pos) // a mapping begins where its first key does
 	p.Problems = append(p.Problems, x)
 }
 
-// IsInside reports whether a path is another one, or leads into it.
-func IsInside(path, outer string) bool {
+// IsPathInside reports whether a path is another one, or leads into it.
+func IsPathInside(path, outer string) bool {
 	rest, ok := strings.CutPrefix(path, outer)
 	return ok && outer != "" && (rest == "" || rest[0] == '.' || rest[0] == '[')
 }
@@ -115,7 +115,7 @@ func (p *Reader) RejectOnce(kind string, v Value, format string, args ...any) {
 // file cannot be read.
 func (p *Reader) Stop(pos model.Position, hint, format string, args ...any) {
 	p.Problem(pos, "", hint, format, args...)
-	panic(Stopped{})
+	panic(ReadingStopped{})
 }
 
 // AddWork counts the work that a part of the file causes. It ends the reading if the work is too
@@ -125,7 +125,7 @@ func (p *Reader) AddWork(at model.Position, work int) {
 		return
 	}
 	if p.Linting { // the file is valid, so only some warnings are missing
-		panic(Stopped{})
+		panic(ReadingStopped{})
 	}
 	p.Stop(at, "", "the file is too complex to read; use fewer aliases, groups and rules, or make the scenario smaller")
 }

@@ -22,8 +22,8 @@ func (p *Reader) RejectWithSheet(v Value, x SheetProblem) {
 		return
 	}
 	added := &p.Problems[before]
-	added.Headline = message.Printable(x.Text)
+	added.Detail.Headline = message.Printable(x.Text)
 	if added.Meant == "" && !x.IsCured {
-		added.Topic = x.Topic
+		added.Detail.Topic = x.Topic
 	}
 }

@@ -7,14 +7,13 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/parley-sim/parley/scenarios/internal/format"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/model"
 	"golang.org/x/text/unicode/norm"
 )
 
 // Pair writes a key with its value.
-func (e *Entry) Pair() string { return format.WriteText(e.Key) + ": " + e.Value.YAML() }
+func (e *Entry) Pair() string { return spelling.WriteText(e.Key) + ": " + e.Value.YAML() }
 
 // The parts of the parser compare words exactly. If one of them meets an unknown word that can mean
 // only one known word, as North means north, it reports its problem as usual, and notes a
@@ -85,6 +84,7 @@ func SameWords(written string, known []string) []string {
 	return nil
 }
 
+// AsInYAML11 returns the normal spelling of a word, with yes and no as the true and false that YAML 1.1 makes of them.
 func AsInYAML11(word string) string {
 	switch key := spelling.Key(word); key {
 	case "yes":
@@ -140,6 +140,7 @@ func IsTextKey(key string) bool { return slices.Contains(textKeys, key) }
 // IsKey reports whether a word is a key anywhere in a scenario file.
 func IsKey(word string) bool { return AllKeys()[word] }
 
+// AllKeys returns the words that are a key anywhere in a scenario file.
 var AllKeys = sync.OnceValue(func() map[string]bool {
 	all := map[string]bool{}
 	lists := slices.Collect(maps.Values(KeysOf))

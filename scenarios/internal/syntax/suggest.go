@@ -58,7 +58,7 @@ func NearestSpelling(written string, known []string) string {
 		if len(r) > 64 || k == written {
 			continue
 		}
-		if d := Distance(w, r); d <= maxMistakes(max(len(w), len(r))) && d < least && d < len(w) && d < len(r) {
+		if d := EditDistance(w, r); d <= maxMistakes(max(len(w), len(r))) && d < least && d < len(w) && d < len(r) {
 			best, least = k, d
 		}
 	}
@@ -77,10 +77,10 @@ func maxMistakes(letters int) int {
 	return max(2, letters/3)
 }
 
-// Distance returns the least number of changes that turn a into b. A change inserts, deletes or
+// EditDistance returns the least number of changes that turn a into b. A change inserts, deletes or
 // replaces one letter, or swaps two neighbours. This is the restricted Damerau distance (1964): no
 // part of a word is changed twice.
-func Distance(a, b []rune) int {
+func EditDistance(a, b []rune) int {
 	// These are three neighbouring rows of a table. In row i, the item j is the distance between
 	// a[:i] and b[:j].
 	before, above, row := make([]int, len(b)+1), make([]int, len(b)+1), make([]int, len(b)+1)
@@ -104,8 +104,8 @@ func Distance(a, b []rune) int {
 	return above[len(b)]
 }
 
-// Suggest returns a hint on an unknown word, or "" if there is none.
-func Suggest(written string, known []string) string {
+// SpellingHint returns a hint on an unknown word, or "" if there is none.
+func SpellingHint(written string, known []string) string {
 	if k := MeantWord(written, known); k != "" {
 		return "did you mean " + message.Quote(k) + "?"
 	}
@@ -137,7 +137,7 @@ var negatingPrefixes = []string{"un", "dis", "de", "in", "im", "il", "ir", "mis"
 // misspelling of that opposite. Each part of a name such as max_troops can make the difference.
 func mayReverse(written, suggestion string, known []string) bool {
 	letters := []rune(strings.Join(nameParts(written), ""))
-	distanceTo := func(word string) int { return Distance(letters, []rune(word)) }
+	distanceTo := func(word string) int { return EditDistance(letters, []rune(word)) }
 	parts := nameParts(suggestion)
 	own := distanceTo(strings.Join(parts, ""))
 	for i, part := range parts {

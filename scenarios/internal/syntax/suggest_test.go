@@ -62,7 +62,7 @@ func TestSynonymsComeBeforeSpellings(t *testing.T) {
 }
 
 func TestAVoteIsOfferedEveryPosition(t *testing.T) {
-	s := testutil.Cured(t, testutil.ShortFile)
+	s := testutil.ParseAfterHints(t, testutil.ShortFile)
 	_, inFile := parser.Parse("-", []byte(testutil.ShortFile+"  - {at: 1d, vote: truce, by: north}\n"))
 	_, typed := parser.NewWords(&s.Charter, s.Plans).Move("", "north", "{vote: truce}")
 	for _, err := range []error{inFile, typed} {
@@ -87,7 +87,7 @@ func TestNearest(t *testing.T) {
 		a, b string
 		want int
 	}{{"", "", 0}, {"", "abc", 3}, {"abc", "", 3}, {"abc", "acb", 1}, {"kitten", "sitting", 3}, {"ca", "abc", 3}} {
-		if got := syntax.Distance([]rune(c.a), []rune(c.b)); got != c.want {
+		if got := syntax.EditDistance([]rune(c.a), []rune(c.b)); got != c.want {
 			t.Errorf("distance(%q, %q) = %d, want %d", c.a, c.b, got, c.want)
 		}
 	}

@@ -23,7 +23,7 @@ func (p *Reader) DoubtNotation(v Value, format string, args ...any) {
 	before := len(p.Warnings)
 	p.Doubt(v, format, args...)
 	if len(p.Warnings) > before {
-		p.Warnings[before].Advice = format
+		p.Warnings[before].Detail.Advice = format
 	}
 }
 
@@ -79,8 +79,8 @@ func (p *Reader) WarnOfSwallowed(key string, v *yamltree.Node) {
 	}
 }
 
-// CutOff returns a comment that may be meant as the rest of a value without quotes, or "".
-func CutOff(v *yamltree.Node) string {
+// CommentInValue returns a comment that may be meant as the rest of a value without quotes, or "".
+func CommentInValue(v *yamltree.Node) string {
 	comment := strings.TrimLeft(v.Rest, " \t\n")
 	if !v.Plain || !strings.HasPrefix(comment, "#") || !cutByHash().MatchString(v.Rest) && !numberBelow().MatchString(v.Rest) {
 		return ""

@@ -8,7 +8,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/parley-sim/parley/scenarios/internal/lazy"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/yamltree"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -57,7 +56,7 @@ func (p *Reader) RejectYAML(text string, e *yamltree.Error) {
 	case e.TooDeep:
 		p.Stop(at, "", "lists and mappings must not be nested more than %d levels deep", MaxDepth)
 	case unknownName().MatchString(e.Message):
-		p.RejectAlias(at, unknownName().FindStringSubmatch(e.Message)[1], lists.NamesOf(anchorName().FindAllStringSubmatch(text, MaxProblems), func(m *[]string) string { return (*m)[1] }))
+		p.RejectAlias(at, unknownName().FindStringSubmatch(e.Message)[1], NamesOf(anchorName().FindAllStringSubmatch(text, MaxProblems), func(m *[]string) string { return (*m)[1] }))
 	case has("escape") || has("hexadecimal"):
 		p.Stop(at, backslashHint, "invalid YAML: unknown escape sequence after a backslash in double quotes")
 	case has("end of stream") || has("document indicator"):
@@ -102,7 +101,7 @@ func (p *Reader) RejectYAML(text string, e *yamltree.Error) {
 
 // RejectAlias ends the reading at an alias that stands for nothing.
 func (p *Reader) RejectAlias(at model.Position, name string, anchors []string) {
-	p.Stop(at, cmp.Or(Suggest(name, anchors), p.LineHint(at.Line)),
+	p.Stop(at, cmp.Or(SpellingHint(name, anchors), p.LineHint(at.Line)),
 		"unknown alias *%s: no anchor &%[1]s is defined before it; if this is a string, quote it", message.Clip(name))
 }
 

@@ -7,8 +7,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/parley-sim/parley/node/textfile"
-	"github.com/parley-sim/parley/scenarios/internal/format"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -30,14 +28,14 @@ func (n *Node) YAML() string {
 	case Null:
 		return "null"
 	case List:
-		return "[" + strings.Join(lists.NamesOf(n.Entries, func(e *Entry) string { return e.Value.YAML() }), ", ") + "]"
+		return "[" + strings.Join(NamesOf(n.Entries, func(e *Entry) string { return e.Value.YAML() }), ", ") + "]"
 	case Mapping:
-		return "{" + strings.Join(lists.NamesOf(n.Entries, func(e *Entry) string { return format.WriteText(e.Key) + ": " + e.Value.YAML() }), ", ") + "}"
+		return "{" + strings.Join(NamesOf(n.Entries, func(e *Entry) string { return spelling.WriteText(e.Key) + ": " + e.Value.YAML() }), ", ") + "}"
 	}
-	if _, err := ReadFlag(n.Text); err == nil && format.PlainText().MatchString(n.Text) { // true stays true, also for other readers
+	if _, err := ReadFlag(n.Text); err == nil && spelling.PlainText().MatchString(n.Text) { // true stays true, also for other readers
 		return n.Text
 	}
-	return format.WriteText(n.Text)
+	return spelling.WriteText(n.Text)
 }
 
 // ExactPair returns the entry of a mapping that has a key in the same spelling.
@@ -50,7 +48,7 @@ func (n *Node) ExactPair(key string) (Entry, bool) {
 
 // KeysNotIn returns the keys of a mapping that another one lacks.
 func (n *Node) KeysNotIn(other *Node) []string {
-	return slices.DeleteFunc(lists.NamesOf(n.Entries, func(e *Entry) string { return e.Key }), Value{Node: other}.Has)
+	return slices.DeleteFunc(NamesOf(n.Entries, func(e *Entry) string { return e.Key }), Value{Node: other}.Has)
 }
 
 // Child returns the value of a key, or an item of a list. It returns nil if there is none. A value
@@ -128,7 +126,7 @@ type Entry struct {
 
 // String writes the node as YAML on one line: {from: kyiv, to: moscow}. It shortens long texts.
 func (n *Node) String() string {
-	parts := lists.NamesOf(n.Entries, func(e *Entry) string {
+	parts := NamesOf(n.Entries, func(e *Entry) string {
 		if n.Kind == List {
 			return e.Value.String()
 		}
@@ -151,9 +149,9 @@ const (
 	NodeWork   = 10         // the work that one node causes
 )
 
-// Child returns the path of a key, such as capitals.kyiv. The parameter "path" is the path of the
+// ChildPath returns the path of a key, such as capitals.kyiv. The parameter "path" is the path of the
 // mapping that has the key.
-func Child(path, key string) string {
+func ChildPath(path, key string) string {
 	if strings.ContainsFunc(key, func(r rune) bool { return !idRune(r) }) || key == "" {
 		key = message.Quote(key)
 	}

@@ -8,7 +8,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -29,7 +28,7 @@ func (p *Reader) LimitEntries(v Value, most int, what string) {
 }
 
 // Each short form stands for a long one, and gives the same [model.Scenario]. This file has those of keys
-// and ids. For the others, see short_rules.go and infer.go.
+// and ids. For the others, see short_rules.go and infer.go in package parser.
 
 // ShortKeys has, for some keys, the other key that can stand for it.
 var ShortKeys = map[string]string{"title": "name", "about": "description", "saying": "reason", "set": "terms"}
@@ -81,7 +80,7 @@ type Value struct {
 
 // ValueOf returns the value of an entry of v: the value of a key, or an item of a list.
 func (v Value) ValueOf(e Entry) Value {
-	path := Child(v.Path, e.Key)
+	path := ChildPath(v.Path, e.Key)
 	if v.Kind == List {
 		path = v.Path + "[" + e.Key + "]"
 	}
@@ -107,7 +106,7 @@ func (v Value) Get(key string) (Value, bool) {
 			return v.ValueOf(e), true
 		}
 	}
-	return Value{Node: &Node{Pos: v.Pos}, Path: Child(v.Path, key), KeyPos: v.Pos}, false
+	return Value{Node: &Node{Pos: v.Pos}, Path: ChildPath(v.Path, key), KeyPos: v.Pos}, false
 }
 
 // At returns the value under a path of keys. If the file does not have it, its kind is null.
@@ -118,6 +117,7 @@ func (v Value) At(path ...string) Value {
 	return v
 }
 
+// Has reports whether the value is a mapping with this key.
 func (v Value) Has(key string) bool {
 	return slices.ContainsFunc(v.Entries, func(e Entry) bool { return e.Key == key })
 }
@@ -181,7 +181,7 @@ func (p *Reader) Named(v Value, example string, known []string) (all []Entry) {
 		last := len(all) - 1
 		if last >= 0 && all[last].Value.Kind == Null && isKey(e) && e.Value.Kind != Null && !slices.ContainsFunc(e.Value.Entries, isKey) {
 			name := all[last]
-			p.Problem(e.Pos, Child(v.Path, name.Key),
+			p.Problem(e.Pos, ChildPath(v.Path, name.Key),
 				"indent the line by "+strconv.Itoa(name.Pos.Column+1)+" spaces, two more than "+name.Key,
 				"%q belongs to %q and must be indented under it", e.Key, name.Key)
 		} else if p.ID(v.KeyOf(e)) != "" {
@@ -201,9 +201,9 @@ func ReadKey[T any](v Value, key string, read func(Value) T) (x T) {
 	return x
 }
 
-// Words converts constants to strings.
-func Words[T ~string](all []T) []string {
-	return lists.NamesOf(all, func(x *T) string { return string(*x) })
+// AsStrings converts constants to strings.
+func AsStrings[T ~string](all []T) []string {
+	return NamesOf(all, func(x *T) string { return string(*x) })
 }
 
 // Word reads one word or text. It reports a missing value, a list and a mapping as a problem.
@@ -288,7 +288,7 @@ func (p *Reader) ID(v Value) string {
 		hint = "rename it to " + IDFromName(t) + " throughout the file"
 	}
 	rule := "letters and digits, optionally separated by - _ or ."
-	if v.Path == Child("capitals", t) || v.Path == Child("plans", t) {
+	if v.Path == ChildPath("capitals", t) || v.Path == ChildPath("plans", t) {
 		rule = "letters, digits, spaces and -_." + nameSigns + " (starting with a letter or digit)"
 	}
 	p.Problem(v.Pos, v.Path, hint, "invalid name %s; use at most %d characters: %s", message.Quote(t), MaxID, rule)

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/scenarios/internal/lists"
 	"github.com/parley-sim/parley/scenarios/internal/parser"
+	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
 )
 
@@ -25,8 +25,8 @@ func CheckEqual(t *testing.T, what string, got, want any) {
 	}
 }
 
-// WithTexts returns a short file with a plan for each text.
-func WithTexts(texts ...string) string {
+// FileWithPlans returns a short file with a plan for each text.
+func FileWithPlans(texts ...string) string {
 	file := "capitals: [north, south, isle]\n" + ShortProcedure + "plans:\n"
 	for i, text := range texts {
 		file += fmt.Sprintf("  p%d: {terms: %s}\n", i, text)
@@ -95,15 +95,15 @@ func ShortAndLong(seed uint64) (short, long string) {
 	return strings.ReplaceAll(short, "\n", pick("\n", "\r\n")), long
 }
 
-// TwinFile writes a file on one line. Its parts are separated by " | ".
-func TwinFile(parts string) string {
+// FileOfParts writes a file on one line. Its parts are separated by " | ".
+func FileOfParts(parts string) string {
 	return "capitals: [a, b, c]\n" + strings.ReplaceAll(parts, " | ", "\n") + "\n"
 }
 
 const (
-	UpsVote     = "format: 2 | procedure: {rule: unanimous, window: 5d} | "
-	TwoPlans    = "plans: {p: {terms: {x: 1}}, q: {terms: {x: 2}}} | "
-	OlderScript = "procedure: {rule: majority} | plans: {p: {}} | script: [{at: 0h, propose: p, by: a}, "
+	UnanimousVote = "format: 2 | procedure: {rule: unanimous, window: 5d} | "
+	TwoPlans      = "plans: {p: {terms: {x: 1}}, q: {terms: {x: 2}}} | "
+	OlderScript   = "procedure: {rule: majority} | plans: {p: {}} | script: [{at: 0h, propose: p, by: a}, "
 )
 
 // ProblemsOfTruce returns the errors or the warnings of a file with one plan.
@@ -119,11 +119,11 @@ script:
 	if err != nil {
 		return err.Error()
 	}
-	return strings.Join(lists.NamesOf(s.Warnings, func(p *model.Problem) string { return p.Text }), "\n")
+	return strings.Join(syntax.NamesOf(s.Warnings, func(p *model.Problem) string { return p.Text }), "\n")
 }
 
-// Cured follows the messages about a text once, and returns the result.
-func Cured(t *testing.T, text string, pairs ...string) *model.Scenario {
+// ParseAfterHints follows the messages about a text once, and returns the result.
+func ParseAfterHints(t *testing.T, text string, pairs ...string) *model.Scenario {
 	t.Helper()
 	_, err := parser.Parse("-", []byte(text))
 	if wrong, _ := errors.AsType[*model.Errors](err); wrong != nil && len(wrong.Problems) != len(pairs)/2 {

@@ -1,5 +1,4 @@
-// Package format writes values as a scenario file has them. It knows no scenario.
-package format
+package spelling
 
 import (
 	"cmp"
@@ -10,14 +9,15 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/internal/lazy"
-	"github.com/parley-sim/parley/scenarios/internal/lists"
-	"github.com/parley-sim/parley/scenarios/internal/spelling"
 )
 
-// Declaration writes inferred terms as the value of the key "terms".
-func Declaration(all []terms.Term) string { return DeclarationWith(all, AllowedValues) }
+// The functions of this file write YAML on one line, which can also stand inside brackets.
 
-func DeclarationWith(all []terms.Term, values func(*terms.Term) string) string {
+// WriteDeclaration writes inferred terms as the value of the key "terms".
+func WriteDeclaration(all []terms.Term) string { return WriteDeclarationWith(all, WriteAllowedValues) }
+
+// WriteDeclarationWith is like [WriteDeclaration], but lets the caller write the values that each term allows.
+func WriteDeclarationWith(all []terms.Term, values func(*terms.Term) string) string {
 	var entries []string
 	for i := range all {
 		t := &all[i]
@@ -33,7 +33,8 @@ func DeclarationWith(all []terms.Term, values func(*terms.Term) string) string {
 	return "{" + strings.Join(entries, ", ") + "}"
 }
 
-func AllowedValues(t *terms.Term) string {
+// WriteAllowedValues writes the values that a term allows, as its declaration has them.
+func WriteAllowedValues(t *terms.Term) string {
 	switch t.Kind {
 	case terms.KindChoice:
 		return WriteList(t.Options, WriteText)
@@ -41,7 +42,7 @@ func AllowedValues(t *terms.Term) string {
 		return WriteNumber(t.Min) + ".." + WriteNumber(t.Max)
 	case terms.KindDuration:
 		if len(t.Durations) == 0 {
-			return Anything
+			return AnyValue
 		}
 		return WriteList(t.Durations, func(d terms.Duration) string { return WriteValue(terms.Span(d)) })
 	case terms.KindSet:
@@ -50,12 +51,12 @@ func AllowedValues(t *terms.Term) string {
 	return "true"
 }
 
-// Anything is the word for a term that allows every value: {duration: any} or {set: any}.
-const Anything = "any"
+// AnyValue is the word for a term that allows every value: {duration: any} or {set: any}.
+const AnyValue = "any"
 
-// comparisons are the signs with which the test of a term can begin, as in {troops: ">= 5000"}. The
+// comparisonSigns are the signs with which the test of a term can begin, as in {troops: ">= 5000"}. The
 // sign ">=" must come before ">", because each text that begins with ">=" also begins with ">".
-var comparisons = []struct {
+var comparisonSigns = []struct {
 	sign string
 	op   terms.Op
 }{
@@ -63,17 +64,15 @@ var comparisons = []struct {
 	{"≥", terms.OpAtLeast}, {"≤", terms.OpAtMost}, {"≠", terms.OpNot},
 }
 
-// CutSign splits a text that begins with one of the comparisons.
-func CutSign(text string) (op terms.Op, operand string, found bool) {
-	for _, c := range comparisons {
+// CutComparisonSign splits a text that begins with one of the comparisonSigns.
+func CutComparisonSign(text string) (op terms.Op, operand string, found bool) {
+	for _, c := range comparisonSigns {
 		if operand, found := strings.CutPrefix(strings.TrimLeft(text, curly), c.sign); found {
 			return c.op, strings.TrimSpace(operand), true
 		}
 	}
 	return terms.OpIn, text, false
 }
-
-// The functions of this file write YAML on one line, which can also stand inside brackets.
 
 // PlainText matches a text that needs no quotes, unless it is one of yamlWords.
 var PlainText = lazy.Compile(`^[\pL\d][\pL\pM\d_./%-]*( [\pL\pM\d_./%-]+)*$`)
@@ -101,7 +100,7 @@ func WriteValue(v terms.Value) string {
 		return WriteList(v.Set, WriteText)
 	}
 	s := v.String()
-	if spelling.Minutes(s) > 0 { // 6m could be taken for months
+	if Minutes(s) > 0 { // 6m could be taken for months
 		s += "in"
 	}
 	return s
@@ -130,7 +129,7 @@ func WriteTest(t terms.Test) string {
 
 // WriteTests writes a red line or a need: {force: un, troops: ">= 5000"}.
 func WriteTests(all []terms.Test) string {
-	return "{" + strings.Join(lists.NamesOf(all, func(t *terms.Test) string { return WriteText(t.Term) + ": " + WriteTest(*t) }), ", ") + "}"
+	return "{" + joinWritten(all, func(t terms.Test) string { return WriteText(t.Term) + ": " + WriteTest(t) }) + "}"
 }
 
 // WriteRule writes a rule in the form of a scenario file, such as "{yes: 5}".
@@ -172,16 +171,25 @@ func writeCapitals(ids []string) string {
 // looksCompared reports whether a test would misread a value that stands alone: an option such as
 // "> 5 km", or a set without members.
 func looksCompared(v terms.Value) bool {
-	_, _, signed := CutSign(v.Choice)
+	_, _, signed := CutComparisonSign(v.Choice)
 	return signed || v.Kind == terms.KindSet && len(v.Set) == 0
 }
 
+// WriteList writes items in square brackets.
 func WriteList[T any](items []T, write func(T) string) string {
-	return "[" + strings.Join(lists.NamesOf(items, func(x *T) string { return write(*x) }), ", ") + "]"
+	return "[" + joinWritten(items, write) + "]"
+}
+
+func joinWritten[T any](items []T, write func(T) string) string {
+	written := make([]string, len(items))
+	for i, item := range items {
+		written[i] = write(item)
+	}
+	return strings.Join(written, ", ")
 }
 
 // WriteNumber writes a number so that it has one meaning in a file: 2.125 as "2.1250".
-func WriteNumber(n terms.Number) string { return spelling.Unmistakable(n) }
+func WriteNumber(n terms.Number) string { return Unmistakable(n) }
 
 // curly has the quotes that text editors write instead of straight ones. For YAML, they are a part
 // of the word.

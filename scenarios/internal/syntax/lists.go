@@ -1,10 +1,10 @@
-// Package lists has generic helpers for slices.
-package lists
+package syntax
 
 import (
 	"slices"
 )
 
+// Every reports whether something holds for all items.
 func Every[T any](items []T, holds func(T) bool) bool {
 	return !slices.ContainsFunc(items, func(x T) bool { return !holds(x) })
 }
