@@ -31,7 +31,8 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"node sim sim/report/... sim/lesson sim/trace sim/workbench sim/workbench/internal/... sim/analysis/... sim/internal/... cmd/site/wasm",
 		"node/disk node/wire node/identity node/api node/host", "they run in the browser, which has no disk and no TLS"},
 
-	{"scenarios/model", "scenarios/internal/syntax scenarios/internal/lint scenarios/internal/parser scenarios/edit", "the model reads no file"},
+	{"scenarios/internal/message scenarios/internal/shared", "ours -node/terms", "these lie below the model"},
+	{"ours", "scenarios/internal/testutil sim/internal/testing/...", "only tests use these"},
 	{"scenarios/internal/lazy scenarios/internal/spelling scenarios/internal/yamltree scenarios/lessons",
 		"ours -node/terms -node/textfile -scenarios/internal/lazy", "they do not know what a scenario's keys mean"},
 	{"sim/bubble sim/network sim/report/text sim/report/htmlfile sim/internal/sheet sim/internal/analyst/document sim/internal/testing/grown",
@@ -41,12 +42,14 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"sim/policy sim/internal/core/bargain", "ours -node/terms -scenarios -sim/policy", "a capital decides without nodes, and without the limits of others"},
 	{"sim", "sim/report/... sim/analysis/... sim/internal/... -sim/internal/core/...", "playing is apart from reporting and analysis"},
 	{"sim/internal/core/...", "sim sim/internal/... -sim/internal/core/...", "these lie below the runner"},
-	{"node/... scenarios/... sim sim/internal/explain/account sim/internal/explain/replay sim/internal/core/bargain sim/internal/core/turns sim/policy",
+	{"node/... scenarios/... sim sim/internal/explain/account sim/internal/explain/replay " +
+		"sim/internal/core/bargain sim/internal/core/turns sim/policy",
 		"sim/internal/analyst/...", "a reader of the core can skip the analyst's papers"},
 	{"sim/report", "sim/analysis/... sim/workbench/...", "a report says what happened"},
-	{"sim/internal/explain/account", "ours -node/terms -scenarios -sim -sim/internal/explain/replay -sim/internal/core/outages -sim/internal/core/quorum " +
-		"-sim/internal/core/deadline -sim/internal/core/instant -sim/internal/core/veto -sim/internal/core/hold",
+	{"sim/internal/explain/account", "ours -node/terms -scenarios -sim -sim/internal/explain/replay -sim/internal/core/outages " +
+		"-sim/internal/core/quorum -sim/internal/core/deadline -sim/internal/core/instant -sim/internal/core/veto -sim/internal/core/hold",
 		"every output words the account, so it words nothing"},
+	{"sim/internal/explain/...", "sim/internal/teaching/...", "a run is explained in the same way for students and for others"},
 	{"sim/internal/explain/contrast", "ours -node/terms -scenarios -sim -sim/internal/explain/account -sim/internal/core/deadline",
 		"it compares two runs, and neither plays nor words them"},
 	{"sim/internal/core/hold", "ours", "the rule that holds a step sees only plain values"},
@@ -73,7 +76,6 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"cmd/internal/commands/admincmd", "cmd/internal/commands/... -cmd/internal/commands/movecmd",
 		"only rotate needs another group, to make a move"},
 	{"cmd/parley", "cmd/... -cmd/internal/commands", "main only calls the commands"},
-	{"ours", "sim/internal/testing/every", "only tests list the kinds of faults in this way"},
 	{"ours", "cmd/internal/e2e/...", "only tests use the harness"},
 	{"ours -sim/report/page/browser", "github.com/chromedp/chromedp/...", "only tests need a browser"},
 	{"ours -scenarios/internal/yamltree -scenarios/lessons", "go.yaml.in/yaml/...", "mistakes in YAML are worded in one place"},
@@ -81,6 +83,11 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"ours -cmd/internal/manual", "github.com/yuin/goldmark/...", "the program does not link the converter of the manual"},
 	{"ours -cmd/site -cmd/dist", "cmd/internal/manual", "the program does not link the converter of the manual"},
 	{"ours -sim/class", "github.com/piglig/go-qr/...", "only a class shows a QR code"},
+}
+
+// scenarioParts are the packages that read and change a scenario file. Each imports only later ones.
+var scenarioParts = []string{
+	"scenarios", "scenarios/edit", "scenarios/internal/parser", "scenarios/internal/lint", "scenarios/internal/syntax", "scenarios/model",
 }
 
 // belowCommands are the packages that groups of commands share. Each imports only later ones.
@@ -136,7 +143,11 @@ func TestImports(t *testing.T) {
 		if err := packages.Decode(&p); err != nil {
 			t.Fatal(err)
 		}
-		above := belowCommands[:slices.Index(belowCommands, strings.TrimPrefix(p.ImportPath, module))+1]
+		var above []string
+		for _, order := range [][]string{scenarioParts, belowCommands} {
+			place := slices.Index(order, strings.TrimPrefix(p.ImportPath, module))
+			above = append(above, order[:place+1]...)
+		}
 		for _, name := range above {
 			if slices.Contains(p.Imports, module+name) {
 				t.Errorf("%s must not import %s, which builds on it", p.ImportPath, name)
@@ -164,5 +175,13 @@ func TestMainIsAlone(t *testing.T) {
 	out := goList(t, "-f", "{{.ImportPath}} {{.GoFiles}}")
 	if !strings.Contains(string(out), module+"cmd/parley [main.go]\n") {
 		t.Error("cmd/parley has source beside main.go: put a command into its group, below cmd/internal/commands")
+	}
+}
+
+func TestTheScenariosFolderShowsScenarios(t *testing.T) {
+	t.Parallel()
+	out := goList(t, "-f", `{{if eq .Name "scenarios"}}{{join .GoFiles " "}}{{end}}`)
+	if files := strings.Fields(string(out)); len(files) > 4 {
+		t.Errorf("scenarios has the source files %q, want at most four: put new code into a package below it", files)
 	}
 }
