@@ -3,7 +3,6 @@ package releases
 import (
 	"fmt"
 	"maps"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -15,9 +14,9 @@ func testPrograms(t *testing.T, commit string, release, present version, isLates
 	then := cachedAnswers(t, release, func() answers { return answersOf(t, release, release) })
 	now := answersOf(t, present, release)
 	was, is := then.Offer, now.Offer
-	broken, added := apiChanges(t, then.GoAPI, now.GoAPI)
+	broken, added := apiChanges(then.GoAPI, now.GoAPI)
 	if isLatest {
-		printNewNames(commit, added)
+		printNewNames(commit, namesIn(added))
 	}
 	for _, line := range slices.Sorted(maps.Keys(was)) {
 		if !is[line] {
@@ -59,21 +58,7 @@ func wasChance(t *testing.T, release version, line string) bool {
 	return !again[line]
 }
 
-// apiChanges returns the changes of exported Go names that can break a program, and the additions.
-func apiChanges(t *testing.T, was, is []byte) (incompatible, added []string) {
-	folder := t.TempDir()
-	check(t, os.WriteFile(filepath.Join(folder, "was"), was, 0o600))
-	check(t, os.WriteFile(filepath.Join(folder, "is"), is, 0o600))
-	before, after, _ := strings.Cut(tool(t, folder, "go", "run", apidiff, "-m", "was", "is"), "Compatible changes:")
-	return listItems(before), listItems(after)
-}
-
-func listItems(text string) []string {
-	return slices.DeleteFunc(strings.Split(text, "\n"), func(line string) bool { return !strings.HasPrefix(line, "- ") })
-}
-
 // printNewNames lets a maintainer decide on each name before a release makes it permanent.
 func printNewNames(release string, added []string) {
-	slices.Sort(added)
 	fmt.Printf("Exported since release %s (%d):\n%s\n", release, len(added), strings.Join(added, "\n"))
 }

@@ -1,54 +1,161 @@
 package releases
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"os"
-	"path/filepath"
 	"reflect"
 	"strings"
 	"testing"
+
+	"golang.org/x/tools/go/packages"
 )
 
-const (
-	module  = "github.com/parley-sim/parley"
-	apidiff = "golang.org/x/exp/cmd/apidiff@v0.0.0-20261121134650-e1094eeca1b5"
-)
+const module = "github.com/parley-sim/parley"
 
-// goAPI returns the exported Go names of a version.
-func goAPI(t *testing.T, v version) []byte {
-	file := filepath.Join(t.TempDir(), "api")
-	v.inSource(t, "go", "run", apidiff, "-m", "-w", file, module)
-	content, err := os.ReadFile(file)
+// goAPI is what a version offers to Go programs. apidiff cannot compare it, because apidiff takes a type
+// that has moved to another package for a new type, even if an alias keeps the old name.
+type goAPI struct {
+	// Lines has each exported name, field and method, such as "./scenarios.Plan has the field ID string".
+	Lines offer
+
+	// Aliases has the type that each alias stands for. Both are written as in Lines, with their import paths.
+	Aliases map[string]string
+}
+
+// readGoAPI reads the public packages of the module in a directory.
+func readGoAPI(t *testing.T, dir string) goAPI {
+	t.Helper()
+	config := &packages.Config{
+		Mode:      packages.NeedName | packages.NeedTypes | packages.NeedImports | packages.NeedDeps,
+		Dir:       dir,
+		Env:       append(os.Environ(), "GOFLAGS=-buildvcs=false"),
+		ParseFile: parseDeclarations,
+	}
+	all, err := packages.Load(config, "./...")
 	check(t, err)
-	return content
+	api := goAPI{Lines: offer{}, Aliases: map[string]string{}}
+	for _, p := range all {
+		isPublic := p.Name != "main" && !strings.Contains(p.PkgPath+"/", "/internal/")
+		for _, name := range p.Types.Scope().Names() {
+			object := p.Types.Scope().Lookup(name)
+			if alias, isAlias := object.(*types.TypeName); isAlias && alias.IsAlias() {
+				api.Aliases[p.PkgPath+"."+name] = types.Unalias(alias.Type()).String()
+			}
+			if isPublic && object.Exported() {
+				api.addObject("."+strings.TrimPrefix(p.PkgPath, module)+"."+name, object)
+			}
+		}
+	}
+	for line := range api.Lines {
+		if strings.Contains(line, "invalid type") {
+			t.Fatalf("%s does not compile: %s", dir, line)
+		}
+	}
+	return api
 }
 
-// addTags adds the JSON keys of exported types, which apidiff does not look at.
-func (o offer) addTags(t *testing.T, v version) {
-	list := tool(t, v.source, "go", "list", "-f", `{{if ne .Name "main"}}{{range .GoFiles}}{{$.Dir}}/{{.}}{{"\n"}}{{end}}{{end}}`, "./...")
-	for path := range strings.Lines(list) {
-		path = strings.TrimSpace(path)
-		if path == "" || strings.Contains(strings.TrimPrefix(path, v.source), "/internal/") {
-			continue
+// parseDeclarations drops the bodies of functions, which take most of the time to check.
+// The resulting errors, such as unused imports, do not affect the declarations.
+func parseDeclarations(files *token.FileSet, name string, src []byte) (*ast.File, error) {
+	file, err := parser.ParseFile(files, name, src, parser.SkipObjectResolution)
+	if err != nil {
+		return nil, err
+	}
+	for _, declaration := range file.Decls {
+		if function, isFunction := declaration.(*ast.FuncDecl); isFunction {
+			function.Body = nil
 		}
-		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
-		check(t, err)
-		for node := range ast.Preorder(file) {
-			if spec, is := node.(*ast.TypeSpec); is && spec.Name.IsExported() {
-				o.addTagsOf(file.Name.Name+"."+spec.Name.Name, spec.Type)
-			}
+	}
+	return file, nil
+}
+
+func (api goAPI) addObject(name string, object types.Object) {
+	switch object := object.(type) {
+	case *types.Const:
+		api.Lines.add("%s is the constant %s %s", name, object.Type(), shortValue(object.Val().ExactString()))
+	case *types.TypeName:
+		api.addType(name, types.Unalias(object.Type()))
+	case *types.Func:
+		api.Lines.add("%s is %s", name, withoutNames(object.Signature()))
+	default:
+		api.Lines.add("%s is a variable of the type %s", name, object.Type())
+	}
+}
+
+// shortValue replaces a long value with its digest.
+func shortValue(value string) string {
+	if len(value) <= 60 {
+		return value
+	}
+	return fmt.Sprintf("with the digest %.6x", sha256.Sum256([]byte(value)))
+}
+
+func (api goAPI) addType(name string, of types.Type) {
+	api.Lines.add("%s is the type %s", name, of)
+	if types.Comparable(of) {
+		api.Lines.add("%s is comparable", name)
+	}
+	switch underlying := of.Underlying().(type) {
+	case *types.Struct:
+		api.addFields(name, underlying)
+	case *types.Interface:
+		// A further method would break the types of other programs that implement the interface.
+		api.Lines.add("%s is an interface with %d methods", name, underlying.NumMethods())
+	case *types.Signature:
+		api.Lines.add("%s is %s", name, withoutNames(underlying))
+	default:
+		api.Lines.add("%s is %s", name, underlying)
+	}
+	api.addMethods(name+" has the method", of)
+	api.addMethods(name+" has the pointer method", types.NewPointer(of))
+}
+
+// addFields adds the fields of a struct, and those of the structs that it embeds.
+func (api goAPI) addFields(name string, of *types.Struct) {
+	for i := range of.NumFields() {
+		field := of.Field(i)
+		if field.Exported() {
+			api.Lines.add("%s has the field %s %s", name, field.Name(), withoutNames(field.Type()))
+		}
+		tag := reflect.StructTag(of.Tag(i)).Get("json")
+		if field.Exported() && tag != "-" { // a field that JSON leaves out may get a key later
+			api.Lines.add("%s has the field %s with the JSON tag %q", name, field.Name(), tag)
+		}
+		inner := field.Type()
+		if pointer, isPointer := inner.(*types.Pointer); isPointer {
+			inner = pointer.Elem()
+		}
+		if embedded, isStruct := inner.Underlying().(*types.Struct); isStruct && field.Embedded() {
+			api.addFields(name, embedded)
 		}
 	}
 }
 
-func (o offer) addTagsOf(name string, of ast.Node) {
-	for node := range ast.Preorder(of) {
-		if field, is := node.(*ast.Field); is && field.Tag != nil {
-			if key, _, _ := strings.Cut(reflect.StructTag(strings.Trim(field.Tag.Value, "`")).Get("json"), ","); key != "" && key != "-" {
-				o.add("key of the type %s: %s", name, key)
-			}
+func (api goAPI) addMethods(prefix string, of types.Type) {
+	for method := range types.NewMethodSet(of).Methods() {
+		if method.Obj().Exported() {
+			api.Lines.add("%s %s %s", prefix, method.Obj().Name(), withoutNames(method.Type()))
 		}
 	}
+}
+
+// withoutNames returns a function's type without the names of its parameters and results, on which no caller depends.
+func withoutNames(of types.Type) types.Type {
+	function, isFunction := of.(*types.Signature)
+	if !isFunction || function.TypeParams().Len() > 0 {
+		return of
+	}
+	unnamed := func(list *types.Tuple) *types.Tuple {
+		var all []*types.Var
+		for v := range list.Variables() {
+			all = append(all, types.NewParam(token.NoPos, nil, "", withoutNames(v.Type())))
+		}
+		return types.NewTuple(all...)
+	}
+	return types.NewSignatureType(nil, nil, nil, unnamed(function.Params()), unnamed(function.Results()), function.Variadic())
 }

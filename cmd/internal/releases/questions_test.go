@@ -23,7 +23,7 @@ func (o offer) add(format string, args ...any) { o[fmt.Sprintf(format, args...)]
 // answers are all that a release has offered to programs.
 type answers struct {
 	Offer offer
-	GoAPI []byte // as apidiff writes it
+	GoAPI goAPI
 }
 
 // answersOf asks a version what it offers, also for the scenario files of a release.
@@ -32,11 +32,10 @@ func answersOf(t *testing.T, v, release version) answers {
 	a := once("answers of "+v.program, func() answers {
 		o := offer{}
 		o.addCommands(u)
-		o.addTags(t, v)
 		o.addExports(u)
 		o.addImports(u)
 		o.addCluster(u)
-		return answers{o, goAPI(t, v)}
+		return answers{o, readGoAPI(t, v.source)}
 	})
 	library := filepath.Join(release.source, "scenarios")
 	a.Offer = maps.Clone(a.Offer)

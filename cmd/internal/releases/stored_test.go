@@ -19,6 +19,7 @@ func testStoredData(t *testing.T, release, present version) {
 	}
 	kind("data folders and backup", testConference)
 	kind("data folders and backup with a replacement", testStoredReplacement)
+	kind("data folders and backup with changed voters", testStoredVoters)
 	kind("class", testClass)
 	kind("puzzle progress", testPuzzles)
 	kind("puzzle progress of several students", testSharedPuzzles)
@@ -65,6 +66,31 @@ func testStoredReplacement(t *testing.T, old, now user) {
 	in("propose treaty --replaces peace --set force=none --as moscow")
 	if plans := in("plans --json"); !strings.Contains(plans, `"replaced_by"`) {
 		t.Fatalf("the release has replaced no agreement:\n%s", plans)
+	}
+	checkReopened(t, old, now, in)
+}
+
+// testStoredVoters stores one change of the voters in a snapshot, and two in the log after it.
+// Each of its three plans has other voters.
+func testStoredVoters(t *testing.T, old, now user) {
+	if !strings.Contains(old.do("expel --help"), "--change-voters") {
+		t.Skip("this release cannot change the voters")
+	}
+	in := old.up("talks", "talks.yaml")
+	in("propose truce --as london")
+	in("admit london --votes-like kyiv --as kyiv,moscow")
+	in("propose watch --as london")
+	for _, id := range capitals {
+		in("snapshot --as " + id)
+	}
+	in("admit oslo --as kyiv,moscow,london")
+	in("propose peace --set force=none --as london")
+	in("expel oslo --change-voters --as kyiv,moscow,london")
+	for _, plan := range []string{"truce", "watch", "peace"} {
+		in("consent " + plan + " --as kyiv,moscow")
+	}
+	if plans := in("plans --json"); strings.Count(plans, `"agreement"`) != 1 {
+		t.Fatalf("only the plan from before the changes must be adopted:\n%s", plans)
 	}
 	checkReopened(t, old, now, in)
 }
