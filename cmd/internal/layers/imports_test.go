@@ -32,7 +32,7 @@ var layers = []struct{ who, mustNotImport, why string }{
 		"node/disk node/wire node/identity node/api node/host", "they run in the browser, which has no disk and no TLS"},
 
 	{"scenarios/internal/message scenarios/internal/shared", "ours -node/terms", "these lie below the model"},
-	{"ours", "scenarios/internal/testutil sim/internal/testing/...", "only tests use these"},
+	{"ours -sim/report/page/browser", "scenarios/internal/testutil sim/internal/testing/...", "only tests use these"},
 	{"scenarios/internal/lazy scenarios/internal/spelling scenarios/internal/yamltree scenarios/lessons",
 		"ours -node/terms -node/textfile -scenarios/internal/lazy", "they do not know what a scenario's keys mean"},
 	{"sim/bubble sim/network sim/report/text sim/report/htmlfile sim/internal/sheet sim/internal/analyst/document sim/internal/testing/grown",
