@@ -96,13 +96,14 @@ func firstMark(text string) (first mark, at int) {
 // index returns the offset of the command in a text, or -1. Without quotation marks, it must be whole words.
 func (m mark) index(text string) int {
 	isGap := func(i int) bool { return i < 0 || i == len(text) || text[i] == ' ' || text[i] == '\n' }
+	endsWord := func(i int) bool { return isGap(i) || text[i] == '.' && isGap(i+1) }
 	for from := 0; ; from++ {
 		i := strings.Index(text[from:], m.text)
 		if i < 0 {
 			return -1
 		}
 		from += i
-		if m.text != m.line || isGap(from-1) && isGap(from+len(m.text)) {
+		if m.text != m.line || isGap(from-1) && endsWord(from+len(m.text)) {
 			return from
 		}
 	}

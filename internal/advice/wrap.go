@@ -75,7 +75,7 @@ func (p *passage) add(text string) {
 		p.text += text[done:at[0]]
 		done = at[0]
 		if part := text[at[0]:at[1]]; p.fits(part, text[at[1]:]) {
-			p.addWhole(part)
+			p.addWhole(strings.ReplaceAll(part, "\u00a0", " ")) // as the wrappers do with the rest
 			done = at[1]
 		}
 	}

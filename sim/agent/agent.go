@@ -231,10 +231,10 @@ func (a *Agent) writeAndRead(line []byte, limit time.Duration) answer {
 	}
 	if a.spent+limit >= a.limits.Total {
 		return answer{err: fmt.Errorf("the program took more than %v in total to respond; to allow more time, "+
-			`use "parley run --patience"`, textfile.Duration(a.limits.Total))}
+			`run the scenario with --patience`, textfile.Duration(a.limits.Total))}
 	}
 	return answer{err: fmt.Errorf("the program did not respond within %v; it must end each response with a newline and flush "+
-		`its output. To allow more time, use "parley run --patience"`, textfile.Duration(limit))}
+		`its output. To allow more time, run the scenario with --patience`, textfile.Duration(limit))}
 }
 
 // spareLine closes the program's input, and returns an error if a line comes before its output ends.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim/report/chart"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -176,7 +177,8 @@ func firstAnswers(puzzles []*lessons.Lesson, best map[string]map[string]Summary)
 	if table.Rows == nil {
 		return chart.Section{}
 	}
-	more := chart.Para{Text: "To see a question and its answers: parley lesson notes " + shortName(puzzles[0]), Look: chart.Faint}
+	notes := advice.Line("lesson", "notes", shortName(puzzles[0]))
+	more := chart.Para{Text: "To see a question and its answers: " + notes, Look: chart.Faint}
 	return chart.Section{Heading: "Puzzle questions: first attempts", Blocks: []chart.Block{table, more}}
 }
 

@@ -15,7 +15,7 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/lessons"
@@ -180,8 +180,7 @@ func Open(dir string) (*Folder, error) {
 		return nil, inputf(`exercise directory %s does not exist. To start exercise N, run "parley lesson start N"`, dir)
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, inputf("%s is not an exercise directory: missing %s. If you deleted this file from exercise N, "+
-			`restore it with "parley lesson start N %s --missing". Your other files will not be changed`,
-			dir, StateFile, child.Quote(dir))
+			"restore it with %s. Your other files will not be changed", dir, StateFile, restoreCommand("N", dir))
 	case err != nil && !isMalformed(err):
 		return nil, &InputError{err}
 	}
@@ -194,8 +193,8 @@ func Open(dir string) (*Folder, error) {
 	}
 	if err != nil {
 		return nil, inputf("cannot read %s: %w. If you edited this file, "+
-			`delete it and run "parley lesson start N %s --missing", where N is the exercise number. This keeps your work, `+
-			"but resets the check and hint counts", file, err, child.Quote(dir))
+			"delete it and run %s, where N is the exercise number. This keeps your work, "+
+			"but resets the check and hint counts", file, err, restoreCommand("N", dir))
 	}
 	return f, nil
 }
@@ -204,7 +203,7 @@ func Open(dir string) (*Folder, error) {
 // other than letters, digits and "._/-", it gets quotation marks, because a shell may give this
 // character a meaning.
 //
-// Deprecated: Use [child.Quote].
+// Deprecated: Use [github.com/parley-sim/parley/node/child.Quote].
 func ShellWord(dir string) string {
 	plain := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("._/-", r) }
 	switch {
@@ -252,8 +251,13 @@ func (f *Folder) Files() (map[string][]byte, error) {
 		present = append(present, x.Name())
 	}
 	return nil, inputf("%s is missing %s (found %.400q). If you renamed a file, change its name back. Otherwise, "+
-		`run "parley lesson start %s %s --missing" to restore only the missing files`,
-		f.Dir, strings.Join(missing, " and "), strings.Join(present, ", "), f.origin(), child.Quote(f.Dir))
+		"run %s to restore only the missing files",
+		f.Dir, strings.Join(missing, " and "), strings.Join(present, ", "), restoreCommand(f.origin(), f.Dir))
+}
+
+// restoreCommand returns the command that writes the missing files of an exercise into a folder.
+func restoreCommand(exercise, dir string) string {
+	return advice.Command("lesson", "start", exercise, advice.File(dir), "--missing")
 }
 
 // shortName returns the number of an exercise or, if it has none, its id.
@@ -267,7 +271,7 @@ func shortName(l *lessons.Lesson) string {
 // origin returns the argument with which parley lesson start finds the exercise of a folder.
 func (f *Folder) origin() string {
 	if f.Lesson.Number == 0 {
-		return child.Quote(filepath.Join(f.Dir, StateFile))
+		return advice.File(filepath.Join(f.Dir, StateFile))
 	}
 	return shortName(f.Lesson)
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -57,9 +58,10 @@ func (g *Grade) commandsToBeginAgain() string {
 	dir, _ = filepath.Abs(dir) // fails only if the present folder was deleted
 	exercise, name := fmt.Sprint(g.Lesson.Number), filepath.Base(dir)
 	if g.Lesson.Number == 0 { // the progress has a copy of the exercise
-		exercise = child.Quote(filepath.Join(name, StateFile))
+		exercise = advice.File(filepath.Join(name, StateFile))
 	}
-	return text.Clean(fmt.Sprintf("  cd %s\n  parley lesson start %s %s --again", child.Quote(filepath.Dir(dir)), exercise, child.Quote(name))) + "\n"
+	again := advice.Line("lesson", "start", exercise, advice.File(name), "--again")
+	return fmt.Sprintf("  cd %s\n  %s\n", child.Quote(filepath.Dir(dir)), again)
 }
 
 // write writes a line with the points, and the feedback below it.

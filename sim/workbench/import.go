@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/internal/advice"
+	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/analyst/grid"
@@ -47,14 +49,10 @@ type ImportOptions struct {
 func (o ImportOptions) forSheet(into *positions.Sheet) positions.Options {
 	words := slices.Clone(o.Command)
 	for i, word := range words {
-		if word == "" || needsQuotes().MatchString(word) {
-			words[i] = shellWord(word)
-		}
+		words[i] = child.Quote(word)
 	}
 	return positions.Options{Roles: o.Roles, Layout: positions.Layout(o.Layout), Command: strings.Join(words, " "), Into: into}
 }
-
-var needsQuotes = grid.Pattern(`[^\pL\pN./=_-]`)
 
 // Cells divides a file with commas, semicolons or tabs into rows of cells. note says if the
 // encoding had to be guessed.
@@ -88,7 +86,7 @@ func ImportFile(ctx context.Context, file string, src []byte, o ImportOptions) (
 		return nil, err
 	}
 	if o.Command == nil {
-		o.Command = []string{"parley", "import", file}
+		o.Command = []string{"parley", "import", advice.File(file)}
 	}
 	return importGrid(ctx, g, o).result()
 }
@@ -186,7 +184,8 @@ func (x *importing) result() (*Imported, error) {
 	}
 	var lines positions.Mistakes
 	for _, q := range x.questions {
-		lines = append(lines, fmt.Sprintf("%s If so, add: --same %s. If not, add: --new %s.", q.Text, shellWord(q.Old+"="+q.New), shellWord(q.New)))
+		ifSame, ifNew := pastedFlag("--same", q.Old+"="+q.New), pastedFlag("--new", q.New)
+		lines = append(lines, fmt.Sprintf("%s If so, add: %s. If not, add: %s.", q.Text, ifSame, ifNew))
 	}
 	if mistakes, is := errors.AsType[positions.Mistakes](x.err); is { // a note can tell their cause
 		lines = slices.Concat(mistakes, doubts, x.sheet.Notes[:min(len(x.sheet.Notes), 10)])
@@ -203,13 +202,8 @@ func (x *importing) result() (*Imported, error) {
 	return r, nil
 }
 
-// shellWord quotes a text so that a shell passes it on unchanged. Windows knows only the first form.
-func shellWord(s string) string {
-	if !strings.ContainsAny(s, "\"$`\\!%") {
-		return `"` + s + `"`
-	}
-	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
-}
+// pastedFlag returns a flag and its value, as a user can paste them into a command.
+func pastedFlag(flag, value string) string { return advice.Bare(flag + " " + child.Quote(value)) }
 
 // opened is a file that somebody has opened in the page, or cells that somebody has pasted.
 type opened struct {

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/workbench"
 )
@@ -109,7 +110,7 @@ func TestSecondRound(t *testing.T) {
 	}{
 		{[]string{"1. Monitors", "6. Monitors"}, nil, []string{"first: {title: 6. Monitors, choice: {a: UN, b: OSCE}}", "!monitors:"}},
 		{[]string{"1. Monitors", "1. Verification"}, nil, []string{"first: {title: 1. Verification,", "!verification:", "“1. Monitors” is now called “1. Verification”"}},
-		{[]string{"5. Amnesty", "5. Pardons"}, nil, []string{"REFUSED", `--same "5. Amnesty=5. Pardons"`, `--new "5. Pardons"`}},
+		{[]string{"5. Amnesty", "5. Pardons"}, nil, []string{"REFUSED", "--same " + child.Quote("5. Amnesty=5. Pardons"), "--new " + child.Quote("5. Pardons")}},
 		{[]string{"5. Amnesty", "5. Pardons"}, []string{"5. Amnesty=5. Pardons"}, []string{"amnesty: {title: 5. Pardons,", "!pardons:"}},
 		{[]string{"5. Amnesty", "5. Pardons"}, []string{"=5. Pardons"}, []string{"pardons: {title: 5. Pardons,", "kept in the scenario: the term “5. Amnesty”"}},
 		{nil, []string{"a=b"}, []string{"REFUSED", "“a=b” does not match anything"}},
@@ -212,7 +213,7 @@ func TestAPartialSheetThatAddsAVoterWarns(t *testing.T) {
 	file := read(whole, workbench.ImportOptions{}).Text
 	wantParts(t, "a new import", file, "format: 2\n", "!horizon")
 	for _, c := range []struct{ party, same, want string }{
-		{"Aldria", "", `North or South, import into the original scenario again with --same "OLD=Aldria"`},
+		{"Aldria", "", `North or South, import into the original scenario again with --same ` + child.Quote("OLD=Aldria")},
 		{"Aldria", "=Aldria", "!--same"},
 		{"Aldria", "North=Aldria", "!--same"},
 		{"North", "", "!--same"},

@@ -73,8 +73,8 @@ func addedVoters(old, now *positions.Sheet, answers []string) (warnings []string
 			continue
 		}
 		warnings = append(warnings, fmt.Sprintf("Warning: the sheet adds %s as a new voting party. "+
-			"If it is a new name for %s, import into the original scenario again with --same %s.",
-			text.Quoted(p.Name), text.Join(missing, "or"), shellWord(oldName+"="+p.Name)))
+			"If it is a new name for %s, import into the original scenario again with %s.",
+			text.Quoted(p.Name), text.Join(missing, "or"), pastedFlag("--same", oldName+"="+p.Name)))
 	}
 	return warnings
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/internal/advice"
 )
 
 // warnOfRepeats names the values that a move ignores because a flag with a single value was repeated.
@@ -90,7 +91,7 @@ func repeatWarning(name string, values []string) string {
 	if name == "as" || name == "by" {
 		capitals := strings.FieldsFunc(strings.Join(values, ","), func(r rune) bool { return r == ',' })
 		list := console.QuoteJoined(",", console.Unique(capitals)...)
-		warning += "\nTo act for several capitals, list them: --" + name + " " + list
+		warning += "\nTo act for several capitals, list them: " + advice.Bare("--"+name+" "+list)
 	}
 	return warning
 }

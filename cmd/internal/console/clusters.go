@@ -8,12 +8,6 @@ import (
 	"github.com/parley-sim/parley/node/host"
 )
 
-// KeepCommand saves a cluster's moves as a scenario.
-const KeepCommand = "parley record --keep typed.yaml"
-
-// KeepHint is for a user who expects a command for scenarios to read a cluster.
-const KeepHint = "To use a cluster's moves, first save them as a scenario:\n  " + KeepCommand
-
 // HasCluster reports whether there is a cluster in DataHome or PARLEY_DATA.
 func HasCluster() bool { return os.Getenv("PARLEY_DATA") != "" || len(ConferencesAtHome()) > 0 }
 

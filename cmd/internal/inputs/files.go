@@ -13,7 +13,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/scenarios"
@@ -53,7 +53,7 @@ func Read(e *console.Env, name string) (*Source, error) {
 	}
 	if err != nil && IsSheet(name) && !strings.EqualFold(filepath.Ext(name), ".txt") {
 		return nil, fmt.Errorf("%s is a spreadsheet, not a scenario. To convert it, run: %s",
-			name, child.ShellLine("import", name, "-o", "NAME.yaml"))
+			name, advice.Line("import", advice.File(name), "-o", "NAME.yaml"))
 	}
 	if err == nil && (!utf8.Valid(text) || bytes.IndexByte(text, 0) >= 0) { // traces and sweeps store the text in JSON
 		saved, _ := textfile.Decode(text) // Parse has decoded it, too

@@ -8,6 +8,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/trace"
@@ -28,8 +29,8 @@ func LoadWithoutPrograms(e *console.Env, c *cli.Context) (*Source, error) {
 	}
 	for id := range sim.Programs(s.Scenario) {
 		return nil, console.Usagef("%s: %s uses an external program for %s, which this command cannot run\n"+
-			`First save the program's moves with "parley run FILE --allow-programs --keep NEW.yaml".`,
-			c.Command.Name, s.File, id)
+			"If you trust the program, first save its moves with %s.",
+			c.Command.Name, s.File, id, advice.Command("run", advice.File(c.Args().First()), "--allow-programs", "--keep", "NEW.yaml"))
 	}
 	return s, nil
 }

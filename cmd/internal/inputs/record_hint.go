@@ -8,19 +8,19 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/scenarios"
 )
 
 // CheckNoRecord returns an error that leads to a scenario, if a path is the folder of a conference or a backup.
 func CheckNoRecord(path string) error {
-	const message = "%s is %s, not a scenario. To convert it, run: " + console.KeepCommand + " %s"
+	const message = "%s is %s, not a scenario. To convert it, run: %s"
 	switch {
 	case path != "" && host.IsConference(path):
-		return fmt.Errorf(message, path, "a cluster's data directory", "--data "+child.Quote(path))
+		return fmt.Errorf(message, path, "a cluster's data directory", console.KeepCommand("--data", path))
 	case IsBackup(path):
-		return fmt.Errorf(message, path, "a backup", child.Quote(path))
+		return fmt.Errorf(message, path, "a backup", console.KeepCommand(advice.File(path)))
 	}
 	return nil
 }
@@ -47,8 +47,8 @@ func warnOfUnplayedScript(e *console.Env, path string) {
 	}
 	if _, own, _ := host.Scenario(folder); own == filepath.Clean(path) {
 		e.PrintErr("warning: the cluster did not run the script in %s. "+
-			"To save the cluster's actual moves as a scenario, run: %s --data %s",
-			path, console.KeepCommand, child.Quote(folder))
+			"To save the cluster's actual moves as a scenario, run: %s",
+			path, console.KeepCommand("--data", folder))
 	}
 }
 
@@ -59,6 +59,6 @@ func hintAtCluster(e *console.Env, names []string) {
 		return err != nil && name != "-" && !console.IsYAML(name) && !slices.Contains(scenarios.All(), name)
 	}
 	if slices.ContainsFunc(names, isUnknown) && console.HasCluster() {
-		e.PrintErr("%s", console.KeepHint)
+		e.PrintErr("%s", console.KeepHint())
 	}
 }

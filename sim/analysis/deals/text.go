@@ -26,7 +26,7 @@ func (r *Result) sections(withWays bool) []chart.Section {
 	if len(r.Accepted) > 0 {
 		blocks := r.rows(r.acceptedRows, r.Unanimous, maxAccepted)
 		if len(blocks) > maxAccepted {
-			blocks = append(blocks, chart.Para{Look: chart.Faint, Text: "To see more, run \"parley analyze --json\"."})
+			blocks = append(blocks, chart.Para{Look: chart.Faint, Text: "To see more, analyze the scenario with --json."})
 		}
 		all = append(all, chart.Section{Heading: "Deals that all accept", Blocks: blocks})
 	}

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
-	"strings"
 
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -119,12 +119,7 @@ func (t *tester) commandWith(r *Result, steps []string) string {
 	return command
 }
 
-func runCommand(file string) string {
-	if file != "-" && strings.HasPrefix(file, "-") { // or it would be read as a flag
-		file = "./" + file
-	}
-	return "parley run " + child.Quote(file)
-}
+func runCommand(file string) string { return child.ShellLine("run", advice.File(file)) }
 
 // writeCommand says how to see the run of the first finding. The command is never wrapped, so that it can be copied.
 func (r *Result) writeCommand(page *text.Page, folder string) {

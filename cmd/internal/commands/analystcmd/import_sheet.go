@@ -12,6 +12,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/sim/workbench"
 )
@@ -107,7 +108,7 @@ func sheetOptions(e *console.Env, c *cli.Context) (o workbench.ImportOptions, er
 
 // importLine returns the command that imports the sheet again, without a layout.
 func importLine(c *cli.Context) []string {
-	words := []string{"parley", "import", c.Args().First()}
+	words := []string{"parley", "import", advice.File(c.Args().First())}
 	for _, flag := range []string{"sheet", "into", "output"} {
 		if c.IsSet(flag) {
 			words = append(words, "--"+flag, c.String(flag))

@@ -6,6 +6,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/scenarios"
 )
@@ -45,7 +46,7 @@ func writeStarter(e *console.Env, name string) error {
 	if err := console.WriteNew(name, scenarios.Starter); err != nil {
 		return console.Usagef("%v", err)
 	}
-	const next = "Created %s. Run it, or edit it in the browser:\n  parley run %[1]s\n  parley edit %[1]s\n" +
+	const next = "Created %s. Run it, or edit it in the browser:\n  %s\n  %s\n" +
 		"For a cheat sheet of what the file can say:\n  parley help scenario\n"
-	return e.Print(next, child.Quote(name))
+	return e.Print(next, child.Quote(name), advice.Line("run", advice.File(name)), advice.Line("edit", advice.File(name)))
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/inputs"
-	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
@@ -23,15 +23,15 @@ const mostWarnings = 3
 func printWarnings(e *console.Env, run *report.Run, all []scenarios.Problem) {
 	all = scenarios.FoldWarnings(slices.DeleteFunc(all, func(w scenarios.Problem) bool { return w.Cosmetic }))
 	file, shown := run.Scenario.File, min(len(all), mostWarnings)
-	if run.Vote != nil { // parley check would list the warnings about the file's own vote
+	if run.Vote != nil || file == "-" { // parley check would see the file's own vote, or could not read the input again
 		shown = len(all)
 	}
 	for _, w := range all[:shown] {
 		e.PrintErr("warning: %s", w)
 	}
 	if len(all) > shown {
-		e.PrintErr(`%s has %s; run "parley check %s" for the full list`,
-			file, text.Count(len(all)-shown, "more warning"), child.Quote(file))
+		e.PrintErr("%s has %s; run %s for the full list",
+			file, text.Count(len(all)-shown, "more warning"), advice.Command("check", advice.File(file)))
 	}
 }
 

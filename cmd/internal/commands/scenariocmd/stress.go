@@ -73,7 +73,7 @@ func runStress(e *console.Env, c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	s, err := inputs.LoadOneWith(e, c, c.Args().First())
+	s, err := inputs.LoadWithoutPrograms(e, c)
 	if err != nil {
 		return err
 	}
@@ -103,7 +103,7 @@ func runStress(e *console.Env, c *cli.Context) error {
 	r, err := stress.Test(c.Context, s.Named(), o)
 	finish()
 	switch {
-	case errors.Is(err, stress.ErrPrograms), errors.Is(err, stress.ErrNoPlan):
+	case errors.Is(err, stress.ErrNoPlan):
 		return console.Usagef("stress: %v", err)
 	case r == nil:
 		return err

@@ -15,6 +15,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/build"
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 	"github.com/parley-sim/parley/sim/worker"
@@ -56,8 +57,8 @@ func SweepCommand(e *console.Env) *cli.Command {
 			case c.Args().First() == "merge":
 				return mergeSweep(e, c, c.Args().Tail())
 			case c.Bool("resume") && ext != ".jsonl":
-				return console.Usagef("sweep: --resume requires --out with a .jsonl file\n" +
-					`To convert it to CSV afterwards, run "parley sweep merge FILE.jsonl --out FILE.csv".`)
+				return console.Usagef("sweep: --resume requires --out with a .jsonl file\nTo convert it to CSV afterwards, run %s.",
+					advice.Command("sweep", "merge", "FILE.jsonl", "--out", "FILE.csv"))
 			case c.NArg() > 1:
 				return console.Usagef("sweep: expected one scenario file, got %d", c.NArg())
 			}
@@ -69,7 +70,7 @@ func SweepCommand(e *console.Env) *cli.Command {
 // runSweep plays a scenario many times, and prints a summary. With --direct, it plays only the rules,
 // in this process. Otherwise, it plays on real Raft, in worker processes.
 func runSweep(e *console.Env, c *cli.Context) error {
-	s, err := inputs.LoadOneWith(e, c, c.Args().First())
+	s, err := inputs.LoadWithoutPrograms(e, c)
 	if err != nil {
 		return err
 	}

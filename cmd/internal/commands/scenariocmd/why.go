@@ -80,7 +80,7 @@ func WhyCommand(e *console.Env) *cli.Command {
 			console.BoolFlag("json", "print JSON: an array of plans, or an object if you use --plan"),
 		),
 		Action: func(c *cli.Context) error {
-			s, err := inputs.LoadOneWith(e, c, c.Args().First())
+			s, err := inputs.LoadWithoutPrograms(e, c)
 			if err != nil {
 				return err
 			}

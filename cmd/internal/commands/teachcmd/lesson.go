@@ -11,6 +11,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim/lesson"
@@ -164,7 +165,7 @@ func (l *lessonCall) hint(args []string) error {
 	}
 	hints := f.Lesson.Hints
 	if len(hints) == 0 {
-		return l.Print("This exercise has no hints. To get the solution, run: %s\n", withArgs("parley lesson solution", args))
+		return l.Print("This exercise has no hints. To get the solution, run: %s\n", lessonCommand("solution", args...))
 	}
 	n := min(max(f.State.Hints, 0)+1, len(hints)) // the number in the state file can be wrong, such as -1
 	if n > f.State.Hints {                        // the workbench can count one more
@@ -175,7 +176,7 @@ func (l *lessonCall) hint(args []string) error {
 	}
 	text := fmt.Sprintf("Hint %d of %d: %s", n, len(hints), hints[n-1])
 	if n == len(hints) {
-		text += "\nThat was the last hint. To get the solution, run: " + withArgs("parley lesson solution", args)
+		text += "\nThat was the last hint. To get the solution, run: " + lessonCommand("solution", args...)
 	}
 	return l.Print("%s\n", lesson.Wrap(text, l.style))
 }
@@ -248,13 +249,14 @@ func goThere(dir string) string {
 	if filepath.Clean(dir) == "." {
 		return ""
 	}
-	return "To begin: " + withArgs("cd", []string{dir}) + "\n"
+	return "To begin: " + advice.Bare("cd "+child.Quote(advice.File(dir))) + "\n"
 }
 
-// withArgs returns a command with its arguments, so that people can type it.
-func withArgs(command string, args []string) string {
-	for _, a := range args {
-		command += " " + child.Quote(a)
+// lessonCommand returns a command such as parley lesson check DIR, for the end of a line.
+func lessonCommand(word string, paths ...string) string {
+	args := []string{"lesson", word}
+	for _, path := range paths {
+		args = append(args, advice.File(path))
 	}
-	return command
+	return advice.Line(args...)
 }

@@ -50,7 +50,7 @@ func (l *lessonCall) check(args []string) error {
 		text += "To see where the run went wrong, open " + out.Page + "\n"
 	}
 	if g.FileFails() { // the hints are about the file
-		text += "For a hint: " + withArgs("parley lesson hint", args) + "\n"
+		text += "For a hint: " + lessonCommand("hint", args...) + "\n"
 	}
 	if g.Passed {
 		return l.Output(l.c, out, text+nextAfter(f))
@@ -68,7 +68,7 @@ func nextAfter(f *lesson.Folder) string {
 	if dir := f.DirFor(next); dir != next.Folder() {
 		args = append(args, dir)
 	}
-	return fmt.Sprintf("Next is exercise %d: %s\n  %s\n", next.Number, next.Title, withArgs("parley lesson start", args))
+	return fmt.Sprintf("Next is exercise %d: %s\n  %s\n", next.Number, next.Title, lessonCommand("start", args...))
 }
 
 // grade returns the grade for the files of a folder. If programs is true, the student's program may

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/lesson"
@@ -56,7 +55,7 @@ func (l *lessonCall) newOwn(args []string) error {
 	}
 	return l.Print("Created a starter exercise in %s. Edit brief.md, lesson.yaml and the scenarios in start/ and solution/.\n"+
 		"Then check it: %s\n",
-		args[0], withArgs("parley lesson check", args))
+		args[0], lessonCommand("check", args...))
 }
 
 // verify checks that the start of a teacher's exercise fails, and that its solution passes.
@@ -88,7 +87,7 @@ func (l *lessonCall) verify(dir string) error {
 		p.Para(text.Bad, "", "", "The exercise is not ready.")
 		return errors.Join(l.Output(l.c, trials, p.String()), console.Exit(sim.StatusFailed))
 	}
-	p.Para(text.Good, "", "", "The exercise is ready. To hand it out as one file: "+withArgs("parley lesson pack", []string{dir}))
+	p.Para(text.Good, "", "", "The exercise is ready. To hand it out as one file: "+lessonCommand("pack", dir))
 	return l.Output(l.c, trials, p.String())
 }
 
@@ -113,5 +112,5 @@ func (l *lessonCall) pack(args []string) error {
 		return err
 	}
 	return l.Print("Wrote %s. Students can open it under Exercises in the browser, or run: %s\n",
-		file, child.ShellLine("lesson", "start", file))
+		file, lessonCommand("start", file))
 }

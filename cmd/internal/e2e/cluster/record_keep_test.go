@@ -55,8 +55,8 @@ func TestTheLostVetoIsKept(t *testing.T) {
 	want(0, "record --keep stopped.yaml", "3 moves and 1 fault", "entered while nodes were stopped")
 	want(0, "record before --keep backup.yaml", "1 move and 0 faults", "backups contain only committed moves")
 	for _, command := range []string{"why", "view --no-open", "import"} {
-		want(2, command+" before", "is a backup", console.KeepCommand+" before")
-		want(2, command+" "+folder, console.KeepCommand+" --data "+folder)
+		want(2, command+" before", "is a backup", "parley record --keep typed.yaml before")
+		want(2, command+" "+folder, console.KeepCommand("--data", folder))
 	}
 	want(0, "why "+folder+"/scenario.yaml", "did not run the script")
 

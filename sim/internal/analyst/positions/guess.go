@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/sim/internal/analyst/grid"
 	"github.com/parley-sim/parley/sim/internal/analyst/remarks"
 )
@@ -134,11 +135,11 @@ func (x *guesser) how(w way) string {
 	if x.Command == "" {
 		return fmt.Sprintf("choose the layout with %s.", w.layout.Words())
 	}
-	command := fmt.Sprintf("type: %s --layout %s", x.Command, w.layout)
+	command := fmt.Sprintf("%s --layout %s", x.Command, w.layout)
 	if w.column != nil {
 		command += fmt.Sprintf(" --column %s=%s", w.column.Name, w.role)
 	}
-	return command
+	return "type: " + advice.Bare(command)
 }
 
 // ask makes the only mistake of a sheet that can be read in two ways: no cell has a meaning before she has chosen.

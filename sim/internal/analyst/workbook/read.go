@@ -74,7 +74,7 @@ func Read(src []byte, name string, fits func(*grid.Grid) bool) (*grid.Grid, erro
 	}
 	if len(b.sheets) > 1 {
 		g.Notes = append(g.Notes, fmt.Sprintf("Read sheet %s and skipped %s. "+
-			"To read a different sheet, save the workbook with that sheet open, or use \"parley import --sheet\".",
+			"To read a different sheet, save the workbook with that sheet open, or import it on the command line with --sheet.",
 			grid.Quoted(b.sheets[chosen].Name), text.Join(b.namesWithout(chosen), "and")))
 	}
 	return g, nil
