@@ -77,19 +77,19 @@ func testStoredVoters(t *testing.T, old, now user) {
 		t.Skip("this release cannot change the voters")
 	}
 	in := old.up("talks", "talks.yaml")
-	in("propose truce --as london")
+	in("propose truce --as kyiv")
 	in("admit london --votes-like kyiv --as kyiv,moscow")
-	in("propose watch --as london")
+	in("propose watch --as kyiv")
 	for _, id := range capitals {
 		in("snapshot --as " + id)
 	}
-	in("admit oslo --as kyiv,moscow,london")
-	in("propose peace --set force=none --as london")
+	in("admit oslo --votes-like kyiv --as kyiv,moscow,london")
+	in("propose peace --set force=none --as kyiv")
 	in("expel oslo --change-voters --as kyiv,moscow,london")
 	for _, plan := range []string{"truce", "watch", "peace"} {
-		in("consent " + plan + " --as kyiv,moscow")
+		in("consent " + plan + " --as moscow")
 	}
-	if plans := in("plans --json"); strings.Count(plans, `"agreement"`) != 1 {
+	if plans := in("plans --json"); strings.Count(plans, `"outcome": "adopted"`) != 1 {
 		t.Fatalf("only the plan from before the changes must be adopted:\n%s", plans)
 	}
 	checkReopened(t, old, now, in)
