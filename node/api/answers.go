@@ -76,7 +76,7 @@ func (s *server) submitWithTime(ctx context.Context, asked *MoveRequest) (node.R
 			return receipt, err
 		case tries == maxTimings:
 			why := fmt.Errorf("%s tried %d timestamps for the move, and none was accepted. "+
-				`Run "parley status" to check for clock skew`, s.capital.ID(), tries)
+				"Check the nodes for clock skew, which the cluster's status shows", s.capital.ID(), tries)
 			if !receipt.MayBeRecorded && !s.lacksProof(&receipt, asked) {
 				return notSent(0, false, why, nil)
 			}

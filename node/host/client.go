@@ -23,6 +23,9 @@ type Client struct {
 	Peers []Peer       // the capitals; the first is the client's own capital, whose certificate the client uses
 	HTTP  *http.Client // checks the certificate of the capital at each address
 
+	// ClusterFlags chose the cluster on the command line, as --data talks does. The advice in Status repeats them.
+	ClusterFlags []string
+
 	identity *identity.Identity // the keys and certificates of the client's own capital
 	capitals sync.Map           // the ids of the capitals, by the address of their interface; both are strings
 	others   map[string]string  // see UseKeysOf: the folders with the keys of other capitals, by their ids

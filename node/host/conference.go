@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/internal/system"
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -61,8 +61,8 @@ func OpenConference(folder string) (*Conference, error) {
 		return nil, inputf("%s is not a cluster directory: %v", folder, err)
 	}
 	if _, err := os.Stat(filepath.Join(folder, ConfigFile)); err == nil {
-		return nil, inputf(`%s is a node directory, not a cluster directory. To start this node, run "parley node --config %s"`,
-			folder, child.Quote(filepath.Join(folder, ConfigFile)))
+		return nil, inputf(`%s is a node directory, not a cluster directory. To start this node, run %s`,
+			folder, advice.Command("node", "--config", filepath.Join(folder, ConfigFile)))
 	}
 	all, err := Configs(folder)
 	if err != nil {
@@ -200,8 +200,13 @@ func (c *Conference) CheckCharter(charter *terms.Charter) error {
 		return nil
 	}
 	return inputf("%s already contains the cluster %s, which was created from a different scenario or a different version of "+
-		`%s. To resume it, run "parley up --data %s". To create a new cluster, add --fresh, `+
-		"or choose another directory with --data", c.Folder, c.Charter.Conference, charter.Conference, child.Quote(c.Folder))
+		`%s. To resume it, run %s. To create a new cluster, add --fresh, `+
+		"or choose another directory with --data", c.Folder, c.Charter.Conference, charter.Conference, c.command("up", ""))
+}
+
+// command returns a command for this cluster, for use in a sentence.
+func (c *Conference) command(verb, name string, flags ...string) string {
+	return advice.CommandOn(verb, name, append(advice.Flag("data", c.Folder), flags...)...)
 }
 
 // Lock prevents other processes from starting the conference, until the result is closed. The error

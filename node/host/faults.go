@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/identity"
 )
 
@@ -121,8 +120,7 @@ func (c *Conference) Restart(ctx context.Context, config *Config, s StartOptions
 		return err
 	}
 	if pid != 0 {
-		return fmt.Errorf(`%s is running but not responding; run "%s" first`,
-			config.Capital, child.ShellLine("crash", config.Capital))
+		return fmt.Errorf(`%s is running but not responding; run %s first`, config.Capital, c.command("crash", config.Capital))
 	}
 	if _, err := c.startIdle(ctx, []*Config{config}, s); err != nil {
 		return err

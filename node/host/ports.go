@@ -9,7 +9,6 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/internal/system"
 	"github.com/parley-sim/parley/node/internal/undertest"
 )
@@ -78,8 +77,8 @@ func (c *Conference) AvoidBusyPorts(idle []*Config, notices io.Writer) error {
 			}
 			if len(idle) < len(c.Configs) {
 				return fmt.Errorf("%s cannot listen on %s: the port is in use, "+
-					`and cannot be changed while other nodes are running. Run "parley down --data %s", then "parley up --data %s"`,
-					config.Capital, endpoint.Listen, child.Quote(c.Folder), child.Quote(c.Folder))
+					`and cannot be changed while other nodes are running. Run %s, then %s`,
+					config.Capital, endpoint.Listen, c.command("down", ""), c.command("up", ""))
 			}
 			free, err := FreePorts(1)
 			if err != nil {

@@ -255,14 +255,14 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 		allLost := !slices.ContainsFunc(machines, func(x Machine) bool { return !x.lost })
 		if allLost && slices.ContainsFunc(c.Configs, func(x *Config) bool { return rescuedBefore(x.DataFolder()) != nil }) {
 			return fmt.Errorf("no node has its record, but snapshots were rescued when the data files were deleted. "+
-				`To inspect them, run "parley restore %s --data %[1]s --dry-run". To restore them, repeat without --dry-run, `+
-				`then run "parley up"`, child.Quote(c.Folder))
+				"To inspect them, run %s. To restore them, repeat without --dry-run, then run %s",
+				c.command("restore", c.Folder, "--dry-run"), c.command("up", ""))
 		}
 		if allLost {
 			return fmt.Errorf("no node has its record, but the cluster was created before. "+
 				"If the disks with the data directories are not mounted, mount them. Otherwise restore a backup: "+
-				`"parley restore FILE --data %s". To start over with an empty record, add --fresh, `+
-				"or delete the file %q in each node's directory", child.Quote(c.Folder), FoundedFile)
+				"%s. To start over with an empty record, add --fresh, "+
+				"or delete the file %q in each node's directory", c.command("restore", "FILE"), FoundedFile)
 		}
 		if lost := client.lostAndNeeded(ctx, machines); len(lost) > 0 {
 			return fmt.Errorf("%d of %d nodes have lost their record: %s. Without them, no leader can be elected. "+
@@ -270,7 +270,7 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 				len(lost), len(machines), strings.Join(lost, ", "), c.howToRestoreWithout(lost))
 		}
 		if failed := storageErrors(machines); failed != nil && time.Since(began) > electionTime {
-			return fmt.Errorf("the record cannot be written. Check the disk, and run \"parley up\" again:\n%w", failed)
+			return fmt.Errorf("the record cannot be written. Check the disk, and run %s again:\n%w", c.command("up", ""), failed)
 		}
 		if Pause(ctx, 5*time.Millisecond) {
 			continue
@@ -358,8 +358,6 @@ func lostMajority(machines []Machine) []string {
 
 // howToRestoreWithout names the commands that continue the record without the given capitals' nodes.
 func (c *Conference) howToRestoreWithout(ids []string) string {
-	return fmt.Sprintf(`run "%s", then "%s", and then "%s"`,
-		child.ShellLine("down", "--data", c.Folder),
-		child.ShellLine("restore", c.Folder, "--data", c.Folder, "--without", strings.Join(ids, ",")),
-		child.ShellLine("up", "--data", c.Folder))
+	return fmt.Sprintf("run %s, then %s, and then %s",
+		c.command("down", ""), c.command("restore", c.Folder, "--without", strings.Join(ids, ",")), c.command("up", ""))
 }

@@ -7,6 +7,7 @@ import (
 
 	"go.uber.org/zap"
 
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/identity"
 )
@@ -52,11 +53,16 @@ func (h *Host) unsaved() string {
 	if h.stores.Lost == nil || !h.stores.Lost() {
 		return ""
 	}
+	return unsavedAdvice(h.config.DataFolder())
+}
+
+func unsavedAdvice(dataFolder string, clusterFlags ...string) string {
+	backup := advice.CommandOn("backup", "", append([]string{"-o", "FILE"}, clusterFlags...)...)
 	return fmt.Sprintf("its data file was deleted, moved or replaced, so it cannot start again with its data. "+
-		`First make a backup: "parley backup -o FILE". Then stop the node, rename its data directory (%s) if it still exists, `+
+		"First make a backup: %s. Then stop the node, rename its data directory (%s) if it still exists, "+
 		"and start the node again to fetch the record from the others. Do this with one node at a time, "+
-		`and wait until "parley status" no longer shows it as waiting. If it does not receive the record, restore the backup`,
-		h.config.DataFolder())
+		"and wait until %s no longer shows it as waiting. If it does not receive the record, restore the backup",
+		backup, dataFolder, advice.CommandOn("status", "", clusterFlags...))
 }
 
 func isRescued(folder string) bool {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/identity"
@@ -158,7 +159,7 @@ func (c *Config) askForRecord() (*record.Backup, error) {
 // they can make no move without them. It also warns about capitals that are left out and have no
 // folder here.
 func (d *RestoreResult) checkKeys(configs []*Config, o RestoreOptions) error {
-	var keyless, earlier, elsewhere []string
+	var keyless, earlier, rotations, elsewhere []string
 	members, refuse, replaces := d.Record.State.Members(), false, false
 	for _, m := range members {
 		i := slices.IndexFunc(configs, func(c *Config) bool { return c.Capital == m.ID })
@@ -174,6 +175,7 @@ func (d *RestoreResult) checkKeys(configs []*Config, o RestoreOptions) error {
 			keyless, refuse = append(keyless, m.ID), refuse || !leftOut && !o.Replace
 		} else if replaced {
 			earlier = append(earlier, m.ID)
+			rotations = append(rotations, advice.Command("rotate", "key", "--data", configs[i].Folder()))
 		}
 	}
 	if len(elsewhere) > 0 {
@@ -186,7 +188,7 @@ func (d *RestoreResult) checkKeys(configs []*Config, o RestoreOptions) error {
 	if len(earlier) > 0 {
 		d.Warnings = append(d.Warnings, fmt.Sprintf("this record is older than the latest signing key of %s, "+
 			"so an earlier key is valid again. If someone else may have that key, "+
-			`run "parley rotate key" as soon as the nodes are running`, strings.Join(earlier, ", ")))
+			"run %s as soon as the nodes are running", strings.Join(earlier, ", "), strings.Join(rotations, " and ")))
 	}
 	if len(keyless) == 0 {
 		return nil
@@ -226,7 +228,7 @@ func WithoutKeys(charter *terms.Charter, members, lost []string) string {
 		order, stay = append(order, stay[i]), slices.Delete(stay, i, i+1)
 	}
 	if len(stay) == 0 {
-		return fmt.Sprintf(`If there is no copy of signing.key, expel %s with "parley expel", `+
+		return fmt.Sprintf("If there is no copy of signing.key, expel %s, "+
 			"and admit it again with a new directory", strings.Join(order, ", then "))
 	}
 	return fmt.Sprintf("If no copy of signing.key is left for any of %s, these capitals cannot make moves again: "+

@@ -10,9 +10,9 @@ import (
 	"sync"
 	"time"
 
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
-	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -175,7 +175,7 @@ func (c *Client) Status(ctx context.Context, reader *api.Client, consistency nod
 		x.CutOff, x.Unreachable = st.Network.CutOff(x.ID), st.Network.Unreachable(x.ID)
 		x.Why = st.Network.whyWaiting(x)
 	}
-	st.findHistory()
+	st.findHistory(c.ClusterFlags...)
 	st.findLeader()
 	st.compareStates()
 	st.findUpgrades()
@@ -190,7 +190,7 @@ func (c *Client) Status(ctx context.Context, reader *api.Client, consistency nod
 	}
 	for i := range st.Capitals { // not earlier, because findHistory and findLeader need the state in Raft
 		if x := &st.Capitals[i]; x.unsaved != "" && x.State != Forked && x.State != Expelled && x.State != Outdated {
-			x.State, x.Why = Unsaved, x.unsaved
+			x.State, x.Why = Unsaved, unsavedAdvice(x.Data, c.ClusterFlags...)
 		}
 	}
 	return st
@@ -200,7 +200,7 @@ func (c *Client) Status(ctx context.Context, reader *api.Client, consistency nod
 // forked. The right history is that of the leader. Two capitals can lead at the same time if their
 // records belong to different histories. Then the one with the higher Raft term counts, because
 // each restore raises the term.
-func (st *ConferenceStatus) findHistory() {
+func (st *ConferenceStatus) findHistory(clusterFlags ...string) {
 	leaderTerms, records := map[string]uint64{}, map[string]int{} // both by history
 	for i := range st.Capitals {
 		x := &st.Capitals[i]
@@ -225,15 +225,16 @@ func (st *ConferenceStatus) findHistory() {
 		switch {
 		case leaderTerms[x.History] > 0:
 			x.Why += fmt.Sprintf("But this history has a leader, too, so moves are recorded in both. First save this record: "+
-				`"%s". Then stop the node, rename its data directory (%s), `+
+				"%s. Then stop the node, rename its data directory (%s), "+
 				"and start the node again to fetch the other nodes' record",
-				child.ShellLine("backup", "--at", x.ID, "-o", "FILE"), x.Data)
+				advice.CommandOn("backup", "", append([]string{"--at", x.ID, "-o", "FILE"}, clusterFlags...)...), x.Data)
 		case leaderTerms[st.History] > 0:
 			x.Why += fmt.Sprintf("Stop the node, rename its data directory (%s), "+
 				"and start the node again to fetch the other nodes' record", x.Data)
 		default:
 			x.Why += "There is no leader, so it is not certain which record is right. Start the nodes that are down, " +
-				`and run "parley status" again. If none is down, stop all nodes, and restore all of them from the same record; ` +
+				"and run " + advice.CommandOn("status", "", clusterFlags...) + " again. " +
+				"If none is down, stop all nodes, and restore all of them from the same record; " +
 				`see "parley restore --help"`
 		}
 	}

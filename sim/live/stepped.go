@@ -92,7 +92,7 @@ func (s *Stepped) Poll(ctx context.Context, now terms.Instant, triesLinks bool) 
 	s.page.SetTime(now.Time())
 	showStatus(ctx, s.client, s.page, now.Time)
 	if triesLinks {
-		showNetwork(ctx, s.client, s.page, s.client.Network(ctx), now.Time)
+		showNetwork(ctx, s.client, s.page, s.client.Network(ctx), `Type "status" at the prompt`, now.Time)
 	} else {
 		showLogs(ctx, s.client, s.page, s.client.Machines(ctx, s.client.Peers), now.Time)
 	}

@@ -229,5 +229,9 @@ func (t *logTable) planHeld(p copies.Plan) []string {
 func (t *logTable) leftOut() string {
 	i := slices.IndexFunc(t.rows, func(r rows.Row) bool { return r.First > 0 })
 	first := t.rows[max(0, i)].First
-	return only(first > 1, fmt.Sprintf(` Entries before index %d are not shown. Run "parley record" to see all moves.`, first))
+	command := `"parley record"`
+	if t.Words.adviser != nil {
+		command = t.Words.adviser.Command("record")
+	}
+	return only(first > 1, fmt.Sprintf(" Entries before index %d are not shown. Run %s to see all moves.", first, command))
 }

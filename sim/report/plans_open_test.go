@@ -54,7 +54,7 @@ func TestOpenVoteOnAClusterNamesTheCommand(t *testing.T) {
 	if err := words.WriteVotes(&out, &run.Report.Plans[0], nil, report.Options{Width: 300}); err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"waiting for South", `"parley call truce"`} {
+	for _, want := range []string{"waiting for South", `"parley call truce --as north"`} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("got\n%s\nwant %s", &out, want)
 		}

@@ -23,6 +23,7 @@ type Words struct {
 	verbose  bool                            // leave out nothing: List names all capitals, however many they are
 	latest   int                             // if not 0: only this many violations and accusations are listed, the latest ones
 	omitted  func(plan, capital string) bool // see Omitting; can be nil
+	adviser  Adviser                         // can be nil
 	naming   *naming
 	memory
 }

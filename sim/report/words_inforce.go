@@ -182,7 +182,10 @@ func (w Words) newContradictions(before, after inforce.Table, plan string) (rema
 		}
 	}
 	if more := len(remarks) - mostContradictions; more > 0 {
-		rest := "and " + text.Count(more, "more difference") + `: see "parley plans"`
+		rest := "and " + text.Count(more, "more difference")
+		if w.adviser != nil {
+			rest += ": see " + w.adviser.Command("plans")
+		}
 		remarks = append(remarks[:mostContradictions], rows.Effect{Text: rest, Look: text.Unsure})
 	}
 	if slices.ContainsFunc(added, needsRemedy) {

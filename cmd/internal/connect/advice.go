@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/child"
@@ -19,17 +20,40 @@ import (
 
 // DownAdvice says what to do about capitals that do not answer. Pass their ids if they are known.
 func (s *Session) DownAdvice(down ...string) string {
-	const renew = `The certificate for %s has expired. To renew it, run "parley rotate certificate --as %s"`
-	var advice []string
-	for _, id := range down {
-		if s.HasExpired(id) {
-			advice = append(advice, fmt.Sprintf(renew, id, child.Quote(id)))
-		}
+	var steps []string
+	for _, id := range console.Those(down, s.HasExpired) {
+		steps = append(steps, "The certificate for "+id+" has expired. "+s.howToRenew(id))
 	}
-	if len(advice) == 0 || len(advice) < len(down) {
-		advice = append(advice, s.nextStep(slices.DeleteFunc(slices.Clone(down), s.HasExpired)))
+	if len(steps) == 0 || len(steps) < len(down) {
+		steps = append(steps, s.nextStep(slices.DeleteFunc(slices.Clone(down), s.HasExpired)))
 	}
-	return strings.Join(advice, ". ")
+	return Sentences(steps...)
+}
+
+// DownAdviceOnce is like [Session.DownAdvice], but is "" if the command has given such advice already.
+func (s *Session) DownAdviceOnce(down ...string) string {
+	if s.advised[toStartNodes] { // the diagnosis takes time
+		return ""
+	}
+	return s.once(toStartNodes, s.DownAdvice(down...))
+}
+
+func (s *Session) howToRenew(id string) string {
+	return "To renew it, run " + advice.CommandOn("rotate", "certificate", s.As(id)...)
+}
+
+// CertificateText says that a node's certificate has expired or soon will, and how to renew it.
+// The node's own notice has no flags, because it is for the machine that has the certificate authority.
+func (s *Session) CertificateText(x *host.Machine) string {
+	until := s.certificateEnd(x.ID)
+	if s.Folder == "" || until.IsZero() {
+		return x.Certificate
+	}
+	tense := "expires"
+	if s.HasExpired(x.ID) {
+		tense = "expired"
+	}
+	return fmt.Sprintf("%s's certificate %s on %s. %s.", x.ID, tense, until.UTC().Format("2 January 2006"), s.howToRenew(x.ID))
 }
 
 // DownText names the nodes that are not responding, and says what to do. It is "" if all respond,
@@ -37,9 +61,9 @@ func (s *Session) DownAdvice(down ...string) string {
 func (s *Session) DownText(n *host.Network) string {
 	switch {
 	case len(n.Running) == 0: // then nobody has said who the members are
-		return s.DownAdvice(n.Down...) + ".\n"
+		return Paragraph(s.DownAdviceOnce(n.Down...))
 	case len(n.Down) > 0:
-		return "Down: " + console.And(n.Down) + ". " + s.DownAdvice(n.Down...) + ".\n" + s.RestoreText(n)
+		return Paragraph("Down: "+console.And(n.Down), s.DownAdviceOnce(n.Down...)) + s.RestoreText(n)
 	}
 	return s.RestoreText(n)
 }
@@ -61,18 +85,28 @@ func (s *Session) RestoreText(n *host.Network) string {
 	} else if len(b.Down) > 1 {
 		when = "If the disks of " + console.And(b.Down) + " are all lost"
 	}
-	without := child.Quote(strings.Join(slices.Concat(b.Down, b.Lost), ","))
+	without := slices.Concat(b.Down, b.Lost)
+	steps := fmt.Sprintf("run %s, then %s, and then %s", s.folderCommand("down"), s.restoreCommand(without), s.folderCommand("up"))
 	if s.Folder == "" || s.hasRemoteNodes() {
-		return fmt.Sprintf("%s, stop all nodes, and restore them with --without %s; see \"parley restore --help\".\n",
-			when, without)
+		steps = fmt.Sprintf(`stop all nodes, and restore them with --without %s; see "parley restore --help"`,
+			child.Quote(strings.Join(without, ",")))
 	}
-	return fmt.Sprintf(`%s, run "parley down --data %s", then "parley restore %[2]s --data %[2]s --without %[3]s", `+
-		`and then "parley up --data %[2]s".`+"\n", when, child.Quote(s.Folder), without)
+	return s.once(toRestore, when+", "+steps+".\n")
+}
+
+// folderCommand returns "up" or "down" as a step of a restore, which always names its directory.
+func (s *Session) folderCommand(verb string) string {
+	return advice.CommandOn(verb, "", advice.Flag("data", s.Folder)...)
+}
+
+func (s *Session) restoreCommand(without []string) string {
+	flags := slices.Concat(advice.Flag("data", s.Folder), advice.Flag("without", strings.Join(without, ",")))
+	return advice.CommandOn("restore", s.Folder, flags...)
 }
 
 // MissingAdvice says what to do about capitals that have no directory in the cluster's directory.
 func (s *Session) MissingAdvice(ids ...string) string {
-	missing := s.missingDirectories()
+	missing := s.MissingDirectories()
 	if slices.ContainsFunc(ids, func(id string) bool { return slices.Contains(missing, id) }) {
 		return s.DownAdvice(missing...)
 	}
@@ -81,12 +115,21 @@ func (s *Session) MissingAdvice(ids ...string) string {
 
 // HasExpired reports whether a capital has a folder here, with a certificate that has expired.
 func (s *Session) HasExpired(id string) bool {
-	i := slices.IndexFunc(s.Configs, func(x *host.Config) bool { return x.Capital == id })
-	if i < 0 {
-		return false
+	until := s.certificateEnd(id)
+	return !until.IsZero() && time.Now().After(until)
+}
+
+// certificateEnd returns when a capital's certificate expires, or zero if that cannot be read here.
+func (s *Session) certificateEnd(id string) time.Time {
+	config := s.configOf(id)
+	if config == nil {
+		return time.Time{}
 	}
-	keys, err := identity.Load(s.Configs[i].IdentityFolder())
-	return err == nil && time.Now().After(keys.Certificate.NotAfter)
+	keys, err := identity.Load(config.IdentityFolder())
+	if err != nil {
+		return time.Time{}
+	}
+	return keys.Certificate.NotAfter
 }
 
 // NoCluster returns the error for a directory that does not exist or, if folder is "", for finding no cluster.
@@ -95,8 +138,8 @@ func NoCluster(folder string) error {
 		return console.Usagef("no cluster found. To start one, run \"parley up north south isle\".\n" +
 			`To select an existing one, use --data DIR, PARLEY_DATA, "parley context", or --api and --identity`)
 	}
-	return console.Usagef("directory \"%s\" does not exist.\n"+
-		`To start a cluster there, run "parley up north south isle --data %s"`, folder, child.Quote(folder))
+	up := append([]string{"up", "north", "south", "isle"}, advice.Flag("data", folder)...)
+	return console.Usagef("directory \"%s\" does not exist.\nTo start a cluster there, run %s", folder, advice.Command(up...))
 }
 
 // nextStep words the diagnosis of nodes that are not responding.
@@ -116,9 +159,8 @@ func (s *Session) nextStep(down []string) string {
 	case quorumMissing:
 		return fmt.Sprintf("Directories missing from %s: %s. The other nodes cannot form a quorum. "+
 			"Copy the directories back, and run %s.\n"+
-			`If you have no copy, first run "%s" and "%s"`,
-			s.Folder, names, s.startCommand("up"), child.ShellLine("down", "--data", s.Folder),
-			child.ShellLine("restore", s.Folder, "--data", s.Folder, "--without", strings.Join(d.capitals, ",")))
+			"If you have no copy, first run %s and %s",
+			s.Folder, names, s.startCommand("up"), s.folderCommand("down"), s.restoreCommand(d.capitals))
 	}
 	step := "To start " + names + ", run " + s.startCommand("restart")
 	if s.hasRemoteNodes() {
@@ -128,19 +170,19 @@ func (s *Session) nextStep(down []string) string {
 }
 
 func (s *Session) frozenAdvice(id string) string {
-	return fmt.Sprintf(`Node %s is running but not responding. If this persists, run "%s", then %s`,
-		id, console.KillCommand(PIDOf(s.Configs, id)), s.startCommand("restart"))
+	return fmt.Sprintf(`Node %s is running but not responding. If this persists, run %s, then %s`,
+		id, advice.Quoted(console.KillCommand(PIDOf(s.Configs, id))), s.startCommand("restart"))
 }
 
 // startCommand quotes the command "up" or "restart" for this cluster, or the command that works in its place.
 func (s *Session) startCommand(name string) string {
-	if s.Folder == "" || s.hasRemoteNodes() {
+	switch {
+	case s.wholeFolder() == "" || s.hasRemoteNodes():
 		return `"parley up" or "parley node"`
+	case name == "up" || !s.Config.Chaos:
+		return advice.CommandOn("up", "", s.DataFlag()...)
 	}
-	if !s.Config.Chaos {
-		name = "up"
-	}
-	return `"parley ` + name + DataFlag(s.Folder) + `"`
+	return advice.CommandOn(name, "", s.FaultFlags()...)
 }
 
 // OwnNodeIsDown says why the node of the session's capital accepts no connections, and what to do.
@@ -148,11 +190,11 @@ func (s *Session) OwnNodeIsDown(ctx context.Context) string {
 	id := s.Config.Capital
 	if s.isOutsider(ctx) {
 		return fmt.Sprintf("%s is not a member of the cluster, so it cannot make moves. "+
-			`The members must first run "parley admit %s --as ID". Then start its node with "parley up" or "parley node"`,
-			s.nameOf(id), child.Quote(id))
+			"The members must first run %s. Then start its node with %s",
+			s.nameOf(id), advice.CommandOn("admit", id, append([]string{"--as", "ID"}, s.DataFlag()...)...), s.startCommand("up"))
 	}
-	return fmt.Sprintf("%s's node is not responding at %s, and no other node can sign its moves. %s",
-		s.nameOf(id), s.Peers[0].API, s.DownAdvice(id))
+	cause := fmt.Sprintf("%s's node is not responding at %s, and no other node can sign its moves", s.nameOf(id), s.Peers[0].API)
+	return Sentences(cause, s.DownAdviceOnce(id))
 }
 
 // isOutsider reports whether another node says that the session's capital is not a member.

@@ -1,13 +1,13 @@
 package connect
 
 import (
+	"cmp"
 	"os"
 	"slices"
 
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -41,23 +41,27 @@ func isRunning(folder string) bool {
 	})
 }
 
-// DataFlag returns what a command needs at its end to reach a conference. That is nothing for the one in
-// PARLEY_DATA, and for the only one in DataHome.
-func DataFlag(folder string) string {
-	flag := " --data " + child.Quote(folder)
-	all := console.ConferencesAtHome()
-	saved, err := LoadContexts()
-	isNamed := err != nil || saved.Current != "" || os.Getenv("PARLEY_CONTEXT") != ""
-	if exported := os.Getenv("PARLEY_DATA"); exported != "" { // it overrides a context
-		all, isNamed = []string{exported}, false
-	}
-	if len(all) != 1 || isNamed {
-		return flag
-	}
-	one, _ := os.Stat(all[0])
+// IsDefault reports whether a command without flags finds a cluster, whether or not that is running.
+func IsDefault(folder string) bool {
+	one, _ := os.Stat(defaultFolder())
 	other, _ := os.Stat(folder)
-	if os.SameFile(one, other) {
+	return os.SameFile(one, other)
+}
+
+// defaultFolder returns the directory in PARLEY_DATA, that of the context, or the only one in DataHome. It can be "".
+func defaultFolder() string {
+	if exported := os.Getenv("PARLEY_DATA"); exported != "" {
+		return exported
+	}
+	saved, err := LoadContexts()
+	if err != nil {
 		return ""
 	}
-	return flag
+	if name := cmp.Or(os.Getenv("PARLEY_CONTEXT"), saved.Current); name != "" {
+		return saved.Contexts[name].Data
+	}
+	if all := console.ConferencesAtHome(); len(all) == 1 {
+		return all[0]
+	}
+	return ""
 }

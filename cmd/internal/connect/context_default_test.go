@@ -5,10 +5,10 @@ import "testing"
 func TestExportedFolderNeedsNoFlag(t *testing.T) {
 	exported, other := t.TempDir(), t.TempDir()
 	t.Setenv("PARLEY_DATA", exported)
-	if flag := DataFlag(exported); flag != "" {
-		t.Errorf("the folder in PARLEY_DATA gets %q, want no flag", flag)
+	if !IsDefault(exported) {
+		t.Error("the folder in PARLEY_DATA needs a flag")
 	}
-	if DataFlag(other) == "" {
-		t.Error("another folder gets no flag")
+	if IsDefault(other) {
+		t.Error("another folder needs no flag")
 	}
 }

@@ -7,7 +7,10 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/internal/advice"
+	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/terms"
 )
 
 // condition is why some of a cluster's nodes are not responding.
@@ -29,7 +32,7 @@ type diagnosis struct {
 
 // diagnoseNodes finds out why some nodes are not responding. All commands take their next step from it.
 func (s *Session) diagnoseNodes(down []string) diagnosis {
-	missing := s.missingDirectories()
+	missing := s.MissingDirectories()
 	frozen := console.Those(down, s.hasProcess)
 	lost := console.Those(missing, func(id string) bool { return slices.Contains(down, id) })
 	allCrashed := !slices.ContainsFunc(s.Configs, func(x *host.Config) bool { return !x.Crashed() })
@@ -77,15 +80,51 @@ func (s *Session) isStopped() bool {
 	return s.Given != "" && !slices.ContainsFunc(s.Peers, func(p host.Peer) bool { return !s.isIdle(p) })
 }
 
-// missingDirectories lists the idle founders that have no directory in the cluster's directory.
-func (s *Session) missingDirectories() []string {
+// MissingDirectories lists the idle capitals that have no directory in the cluster's directory.
+func (s *Session) MissingDirectories() []string {
 	conference, err := host.OpenConference(s.Folder)
-	if err != nil {
+	if s.Folder == "" || err != nil {
 		return nil
 	}
-	return console.Those(conference.Missing(), func(id string) bool {
-		return host.CheckReadable(filepath.Join(s.Folder, id)) == nil && slices.Contains(s.idleNodes(), id)
-	})
+	missing := console.Those(conference.Missing(), func(id string) bool { return slices.Contains(s.idleNodes(), id) })
+	for _, x := range s.membersWithAddresses() {
+		isAdmitted := conference.Charter.Capital(x.ID) == nil
+		if isAdmitted && s.configOf(x.ID) == nil && s.isIdle(host.Peer{Capital: x.ID, API: x.Address}) {
+			missing = append(missing, x.ID)
+		}
+	}
+	return console.Those(missing, func(id string) bool { return host.CheckReadable(filepath.Join(s.Folder, id)) == nil })
+}
+
+// membersWithAddresses returns the members and their Raft addresses. The settings lack those that were admitted later.
+func (s *Session) membersWithAddresses() []terms.Capital {
+	if s.isStopped() {
+		return storedMembers(s.Configs)
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), diagnosisTime)
+	defer cancel()
+	_, reader := s.FurthestNode(ctx)
+	charter, err := reader.Charter(ctx, node.Local)
+	if err != nil || charter == nil {
+		return nil
+	}
+	list, _ := reader.Capitals(ctx, node.Local) // after an error, nobody is known to be a member
+	members := MembersOf(list)
+	return slices.DeleteFunc(charter.Capitals, func(x terms.Capital) bool { return !slices.Contains(members, x.ID) })
+}
+
+// lacksDirectory reports whether a capital is a member whose directory is missing. It is for a session that is not connected.
+func lacksDirectory(folder, id string) bool {
+	conference, err := host.OpenConference(folder)
+	if err != nil {
+		return false
+	}
+	s, err := SessionOf(conference)
+	if err != nil {
+		return false
+	}
+	defer s.Close()
+	return slices.Contains(s.MissingDirectories(), id)
 }
 
 // lacksQuorumWithout reports whether the other nodes are known to be too few for a quorum.
@@ -110,13 +149,16 @@ func (s *Session) voters() []string {
 	return nil
 }
 
-// SessionOf returns a session with the nodes in a cluster's directory. The caller closes it.
+// SessionOf returns a session with the nodes in a cluster's directory. Its advice always has --data.
+// The caller closes it.
 func SessionOf(c *host.Conference) (*Session, error) {
 	client, err := c.Client()
 	if err != nil {
 		return nil, err
 	}
-	return &Session{Client: client, Config: c.Configs[0], Configs: c.Configs, Folder: c.Folder, Given: c.Folder}, nil
+	s := &Session{Client: client, Config: c.Configs[0], Configs: c.Configs, Folder: c.Folder, Given: c.Folder}
+	s.choice.Cluster = advice.Flag("data", c.Folder)
+	return s, nil
 }
 
 // WhyCannotStart says why "parley up" could not give the cluster a quorum or heal its links, and what to do.
@@ -134,7 +176,7 @@ func (s *Session) WhyCannotStart(ctx context.Context) string {
 			return "The links cannot be healed yet. " + s.DownAdvice(frozen...)
 		}
 	}
-	absent := append(s.missingDirectories(), frozen...)
+	absent := append(s.MissingDirectories(), frozen...)
 	if !s.lacksQuorumWithout(absent) {
 		return ""
 	}

@@ -111,7 +111,7 @@ func frameStart(c *cli.Context, view *Screen, first bool) string {
 	case c.Bool("json"):
 		return ""
 	case view != nil:
-		head := "Last change at " + now + `. Ctrl-C to quit; run "parley ` + c.Command.Name + `" for details.`
+		head := "Last change at " + now + ". Ctrl-C to quit; leave out --watch for details."
 		return ansi.CursorHomePosition + ansi.EraseEntireScreen + view.fit(head)
 	case first:
 		return "At " + now + ":\n"

@@ -80,15 +80,15 @@ func (s *Session) BrokenText(n *host.Network) (relays string) {
 	if relayed := console.Those(n.Unreachable(n.Leader), n.CanRecord); len(relayed) > 0 {
 		relays = "Connected to the leader only through another node: " + console.And(relayed) + ".\n"
 	}
-	return relays + "Broken links: " + strings.Join(BrokenLines(n), "; ") + ". " + s.LineAdvice(n) + ".\n"
+	return relays + Paragraph("Broken links: "+strings.Join(BrokenLines(n), "; "), s.LineAdvice(n))
 }
 
-// LineAdvice says how to mend broken lines.
+// LineAdvice says how to mend broken lines. It is "" if the command has said that already.
 func (s *Session) LineAdvice(n *host.Network) string {
 	if n.Simulated() {
-		return "To heal the links, " + s.howToHeal()
+		return s.once(toHeal, "To heal the links, "+s.howToHeal())
 	}
-	return "Check the network between these nodes, and see their logs for details"
+	return s.once(toCheckNetwork, "Check the network between these nodes, and see their logs for details")
 }
 
 // BrokenLines describes the broken lines in few words. A partition becomes one item, such as
@@ -128,11 +128,11 @@ func (s *Session) WhyNoAnswer(ctx context.Context, err error) string {
 	if cause := s.Diagnose(ctx, s.Config.Capital); cause != "" {
 		return cause
 	}
-	const advice = `. Check "parley status", or allow more time with --wait`
+	step := s.once(toCheckStatus, "Check "+s.Command("status")+", or allow more time with --wait")
 	if errors.Is(err, node.ErrUnavailable) {
-		return "timed out waiting for a leader with a quorum" + advice
+		return Sentences("timed out waiting for a leader with a quorum", step)
 	}
-	return "timed out waiting for a response" + advice
+	return Sentences("timed out waiting for a response", step)
 }
 
 // Diagnose finds out why a capital got no answer from a leader, and what to do. It returns "" if all
@@ -158,44 +158,47 @@ func (s *Session) Diagnose(ctx context.Context, capital string) string {
 // what to do. It returns "" if they do not.
 func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
 	down := console.Those(n.Voters, func(id string) bool { return slices.Contains(n.Down, id) })
-	broken, advice := len(BrokenLines(n)) > 0, s.LineAdvice(n)
+	broken := len(BrokenLines(n)) > 0
 	wouldReach := slices.ContainsFunc(down, func(id string) bool { return !n.Broken(capital, id) })
-	if len(down) > 0 && (n.Leader == "" || n.CutOff(capital) && wouldReach) {
-		advice += ". No response from " + console.And(down) + ". " + s.DownAdvice(down...)
+	withRepairs := func(cause string) string {
+		cause = Sentences(cause, s.LineAdvice(n))
+		if len(down) > 0 && (n.Leader == "" || n.CutOff(capital) && wouldReach) {
+			return Sentences(cause, "No response from "+console.And(down), s.DownAdviceOnce(down...))
+		}
+		return cause
 	}
 	switch {
 	case len(n.Running) == 0 && len(n.Down) > 0:
-		return "no node is responding. " + s.DownAdvice(n.Down...)
+		return Sentences("no node is responding", s.DownAdviceOnce(n.Down...))
 	case len(n.Voters) == 0:
 		return ""
 	case !n.HasQuorum() && len(n.Hindered()) > 0:
 		cause := fmt.Sprintf("no quorum (%d of %s needed).\n", n.Quorum(), text.Count(len(n.Voters), "voting node"))
 		return strings.TrimRight(cause+HinderedText(n)+s.LinesText(n)+s.DownText(n), ".\n")
 	case !host.HasQuorumWithout(n.Voters, down):
-		cause := fmt.Sprintf("no quorum (%d of %s needed): no response from %s. %s",
-			n.Quorum(), text.Count(len(n.Voters), "voting node"), console.And(down), s.DownAdvice(down...))
+		cause := fmt.Sprintf("no quorum (%d of %s needed): no response from %s",
+			n.Quorum(), text.Count(len(n.Voters), "voting node"), console.And(down))
 		if broken {
-			cause += ". " + s.LineAdvice(n)
+			return Sentences(cause, s.DownAdviceOnce(down...), s.LineAdvice(n))
 		}
-		return cause
+		return Sentences(cause, s.DownAdviceOnce(down...))
 	case n.BlockedElection != nil:
 		return strings.TrimRight(whyNoLeader(n)+".\n"+s.LinesText(n)+s.DownText(n), ".\n")
 	case slices.Contains(n.Down, capital):
-		return "no response from " + capital + ". " + s.DownAdvice(n.Down...)
+		return Sentences("no response from "+capital, s.DownAdviceOnce(n.Down...))
 	case n.CutOff(capital):
-		return fmt.Sprintf("%s's node is running but cannot reach a quorum (unreachable: %s). %s",
-			s.nameOf(capital), console.And(n.Unreachable(capital)), advice)
+		return withRepairs(fmt.Sprintf("%s's node is running but cannot reach a quorum (unreachable: %s)",
+			s.nameOf(capital), console.And(n.Unreachable(capital))))
 	case n.Hindrance(capital) != "" && !n.CanRecord(capital):
 		cause := fmt.Sprintf("%s's node %s.\n", s.nameOf(capital), n.Hindrance(capital))
 		return strings.TrimRight(cause+s.LinesText(n)+s.DownText(n), ".\n")
 	case broken && !n.HasQuorum():
-		return "no node can reach a quorum because of broken links. " + advice
+		return withRepairs("no node can reach a quorum because of broken links")
 	case broken && n.Leader == "":
-		return whyNoLeader(n) + ". " + advice
+		return withRepairs(whyNoLeader(n))
 	case n.Broken(capital, n.Leader):
-		return fmt.Sprintf("%s's node can reach the leader (%s) only through another node, and the request timed out. "+
-			"Allow more time with --wait. %s",
-			s.nameOf(capital), n.Leader, advice)
+		return withRepairs(fmt.Sprintf("%s's node can reach the leader (%s) only through another node, and the request timed out. "+
+			"Allow more time with --wait", s.nameOf(capital), n.Leader))
 	}
 	return ""
 }
@@ -224,11 +227,11 @@ func (s *Session) NoMajority(st *host.ConferenceStatus) string {
 	if why := rejection(st.Capitals); why != "" {
 		return text.UpperFirst(why) + "."
 	}
-	if !st.VotersKnown {
-		return "No quorum: too few nodes responded. Moves cannot be committed. " + s.DownAdvice(st.Network.Down...) + "."
+	cause := "No quorum: too few nodes responded"
+	if st.VotersKnown {
+		cause = fmt.Sprintf("No quorum: %d of %d voting nodes responded (%d needed)", st.Answered, st.Voters, st.Network.Quorum())
 	}
-	return fmt.Sprintf("No quorum: %d of %d voting nodes responded (%d needed). Moves cannot be committed. %s.",
-		st.Answered, st.Voters, st.Network.Quorum(), s.DownAdvice(st.Network.Down...))
+	return Sentences(cause, "Moves cannot be committed", s.DownAdviceOnce(st.Network.Down...)) + "."
 }
 
 // CheckReachable returns an error if the capital's own interface accepts no connections.

@@ -49,7 +49,7 @@ func (s *Session) ImpairedText(n *host.Network) (lines string) {
 	if lines == "" {
 		return ""
 	}
-	return lines + "To clear these faults, " + s.howToHeal() + ".\n"
+	return lines + Paragraph(s.once(toHeal, "To clear these faults, "+s.howToHeal()))
 }
 
 // LinksText lists directed links. Two that run both ways between the same capitals are one item.

@@ -1,11 +1,11 @@
 package connect
 
 import (
-	"fmt"
 	"slices"
+	"strconv"
 
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/api"
-	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
@@ -54,7 +54,7 @@ func nodeNote(n *host.Network, id string) string {
 // retryText says how to retry each capital's last lost vote on an open plan.
 func (s *Session) retryText(words report.Words, v *terms.PlanView, lost []*terms.Move, network func() *host.Network,
 	o text.Options) string {
-	page, lastRepair := text.NewPage(o), ""
+	page := text.NewPage(o)
 	for i, m := range lost {
 		isLaterVote := func(x *terms.Move) bool { return x.Capital == m.Capital && x.IsAnswer() }
 		if v.Outcome != terms.Open || !m.IsAnswer() || slices.ContainsFunc(lost[i+1:], isLaterVote) {
@@ -64,47 +64,51 @@ func (s *Session) retryText(words report.Words, v *terms.PlanView, lost []*terms
 			continue
 		}
 		retry := "To retry " + words.Whose(m.Capital) + " " + report.MoveNoun(m)
-		if repair := s.repairFor(network(), m.Capital); repair != "" {
-			if repair != lastRepair {
-				page.Para(text.Plain, "", "", repair+".")
-			}
-			retry, lastRepair = retry+" after that", repair
+		if repair, isNeeded := s.repairFor(network(), m.Capital); isNeeded {
+			page.Para(text.Plain, "", "", Paragraph(repair))
+			retry += " after that"
 		}
 		if m.If != nil { // a command without the condition would promise more
 			page.Para(text.Plain, "", "", retry+", repeat its command with --if.")
 			continue
 		}
 		page.Para(text.Plain, "", "", retry+":")
-		page.Line("  " + text.Clean(voteCommand(m, v.Version)+DataFlag(NotesFolder(s.Config))))
+		page.Line("  " + s.voteCommand(m, v.Version))
 	}
 	return page.String()
 }
 
-// repairFor returns the next step for a capital whose node cannot record moves, and otherwise "".
-func (s *Session) repairFor(n *host.Network, id string) string {
+// repairFor reports whether a capital's node needs a repair before it can record moves, and returns the next step.
+// That is "" if the command has advised it already.
+func (s *Session) repairFor(n *host.Network, id string) (step string, isNeeded bool) {
 	isDown := slices.Contains(n.Down, id)
 	switch {
 	case !isDown && n.CanRecord(id):
-		return ""
+		return "", false
 	case !isDown && len(BrokenLines(n)) > 0:
-		return s.LineAdvice(n)
+		return s.LineAdvice(n), true
 	case len(n.Down) > 0:
-		return s.DownAdvice(n.Down...)
+		return s.DownAdviceOnce(n.Down...), true
 	}
-	return ""
+	return "", false
 }
 
 // voteCommand returns the command that casts a vote on the version that is shown.
-func voteCommand(m *terms.Move, version int) string {
-	command := fmt.Sprintf("parley %s %s --as %s", m.Verb, child.Quote(m.Plan), child.Quote(m.Capital))
+func (s *Session) voteCommand(m *terms.Move, version int) string {
+	flags := advice.Flag("as", m.Capital)
 	if version > 1 || m.Version != 0 {
-		command += fmt.Sprint(" --version ", version)
+		flags = append(flags, "--version", strconv.Itoa(version))
 	}
 	for _, term := range m.Citing {
-		command += " --citing " + child.Quote(term)
+		flags = append(flags, advice.Flag("citing", term)...)
 	}
 	if m.Text != "" {
-		command += " --saying " + child.Quote(m.Text)
+		flags = append(flags, advice.Flag("saying", m.Text)...)
 	}
-	return command
+	if s.CanActAs(m.Capital) {
+		flags = append(flags, s.flagsFor(m.Capital)...)
+	} else {
+		flags = append(flags, s.DataFlag()...)
+	}
+	return advice.LineOn(string(m.Verb), m.Plan, flags...)
 }

@@ -5,11 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/terms"
@@ -63,11 +65,11 @@ func (s *Session) notReadLocally(ctx context.Context, id string) string {
 	}
 	ctx, cancel := context.WithTimeout(ctx, LookUpTime)
 	defer cancel()
-	advice := "Try again without --local, or check the id"
+	step := "Try again without --local, or check the id"
 	if _, err := s.Reader.Capitals(ctx, node.Linearizable); err != nil {
-		advice = "Check the id"
+		step = "Check the id"
 	}
-	return fmt.Sprintf("plan %.64q not found on this node, whose copy may be stale. %s", id, advice)
+	return fmt.Sprintf("plan %.64q not found on this node, whose copy may be stale. %s", id, step)
 }
 
 // readAnyPlan reads a plan for a person. It prefers the capital's own node, since that node gives a
@@ -87,9 +89,9 @@ func readAnyPlan(ctx context.Context, e *console.Env, c *cli.Context, s *Session
 	}
 	a, err := s.Reader.Plan(ctx, id, s.Consistency)
 	if err == nil && a.Capital != s.Config.Capital {
-		e.PrintErr("parley: the plan was read from %s's node instead of %s's. "+
-			`To consent to exactly this version, use "parley consent" with --version %d`,
-			a.Capital, s.Config.Capital, a.Plan.Version)
+		flags := append([]string{"--version", strconv.Itoa(a.Plan.Version)}, s.As(s.Config.Capital)...)
+		e.PrintErr("parley: the plan was read from %s's node instead of %s's. To consent to exactly this version, run %s",
+			a.Capital, s.Config.Capital, advice.CommandOn("consent", a.Plan.ID, flags...))
 	}
 	return a, err
 }
@@ -104,8 +106,7 @@ func (s *Session) readPlanForNobody(ctx context.Context, id string) (api.PlanAns
 	plan, found := PlanIn(&state, id)
 	if !found {
 		return api.PlanAnswer{}, &console.Failure{Status: sim.StatusFailed,
-			Text: fmt.Sprintf(`plan %.64q not found on %s's node. To list the plans, run "parley plans"`,
-				id, state.Capital)}
+			Text: fmt.Sprintf("plan %.64q not found on %s's node. To list the plans, run %s", id, state.Capital, s.Command("plans"))}
 	}
 	return api.PlanAnswer{ReadInfo: state.ReadInfo, Plan: plan}, nil
 }

@@ -16,7 +16,7 @@ func TestAnUnknownFieldMeansAnOldNode(t *testing.T) {
 		`unknown field "any_other"`: `older version of Parley that does not support "any_other"`,
 		"the body is not UTF-8":     "the body is not UTF-8",
 	} {
-		err := UserError(&api.Problem{Code: api.CodeMalformed, Detail: "/v1/moves received an invalid request: " + detail})
+		err := new(Session).UserError(&api.Problem{Code: api.CodeMalformed, Detail: "/v1/moves received an invalid request: " + detail})
 		got, isFailure := errors.AsType[*console.Failure](err)
 		if !isFailure || got.Status != sim.StatusInvalid || !strings.Contains(got.Text, want) {
 			t.Errorf("%s: got %#v, want status 2 and %q", detail, err, want)

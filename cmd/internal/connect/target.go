@@ -15,6 +15,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/textfile"
@@ -159,7 +160,7 @@ func RunningElsewhere(ctx context.Context, c *host.Conference) (elsewhere *host.
 // refusalOfCopy says why a command for a folder was not sent to the nodes that answer.
 func refusalOfCopy(folder string, elsewhere *host.ElsewhereError) error {
 	if elsewhere.Gone {
-		backup := child.ShellLine("backup", "-o", "FILE", "--local", "--data", folder,
+		backup := advice.Line("backup", "-o", "FILE", "--local", "--data", folder,
 			"--as", elsewhere.Capital, "--at", elsewhere.Capital, "--api", elsewhere.API)
 		return console.Usagef("%v. Its moves are not being saved in %s, so nothing was done.\nTo save its record, run:\n"+
 			"  %s\n%s", elsewhere, folder, backup, StopAdvice(elsewhere))
@@ -168,7 +169,8 @@ func refusalOfCopy(folder string, elsewhere *host.ElsewhereError) error {
 		folder, elsewhere, child.Quote(elsewhere.Folder))
 	for _, whole := range []string{folder, filepath.Join(folder, "..")} { // it can be the folder of a capital
 		if _, err := host.OpenConference(whole); err == nil {
-			return console.Usagef("%s\nTo use this copy, start its nodes first: parley up --data %s", refusal, child.Quote(whole))
+			up := advice.LineOn("up", "", advice.Flag("data", whole)...)
+			return console.Usagef("%s\nTo use this copy, start its nodes first: %s", refusal, up)
 		}
 	}
 	return console.Usagef("%s", refusal)
@@ -177,7 +179,7 @@ func refusalOfCopy(folder string, elsewhere *host.ElsewhereError) error {
 // StopAdvice says how to stop the nodes of another folder.
 func StopAdvice(elsewhere *host.ElsewhereError) string {
 	if _, err := host.OpenConference(elsewhere.Folder); err != nil || elsewhere.Gone {
-		return `To stop that node, run "` + console.StopCommand(elsewhere.PID) + `"`
+		return "To stop that node, run " + advice.Quoted(console.StopCommand(elsewhere.PID))
 	}
-	return `To stop those nodes, run "parley down --data ` + child.Quote(elsewhere.Folder) + `"`
+	return "To stop those nodes, run " + advice.Command("down", "--data", elsewhere.Folder)
 }

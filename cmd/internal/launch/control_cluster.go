@@ -98,8 +98,8 @@ func (k *controlledCluster) reopen() (*host.Conference, error) {
 }
 
 func (k *controlledCluster) replaced(how string) error {
-	return console.Usagef("the cluster in %s %s since this link was made. For a new link, run: parley view --control%s",
-		k.folder, how, connect.DataFlag(k.folder))
+	return console.Usagef("the cluster in %s %s since this link was made. For a new link, run: %s",
+		k.folder, how, newLinkCommand("view", k.folder))
 }
 
 // checkLocal returns an error unless all nodes are on loopback and allow faults, and no scenario is being played.

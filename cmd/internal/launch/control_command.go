@@ -10,6 +10,7 @@ import (
 	"unicode"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/internal/advice"
 )
 
 // What a page can run. No flag here names a file, an address or another cluster.
@@ -37,30 +38,14 @@ func (q *pageCommand) arguments(folder string) ([]string, error) {
 		if !slices.Contains(pageFlags, f[0]) {
 			return nil, fmt.Errorf("the page cannot use the flag %q; use a terminal", f[0])
 		}
-		flags = append(flags, flagWith(f[0], f[1])...)
+		flags = append(flags, advice.Flag(f[0], f[1])...)
 	}
 	if strings.ContainsFunc(q.Subject+strings.Join(flags, ""), cannotBePasted) {
 		return nil, errors.New("the text contains a control character, such as a tab; remove it and try again")
 	}
-	flags = append(flags, flagWith("data", folder)...)
-	switch {
-	case q.Subject == "":
-		return slices.Concat([]string{q.Verb}, flags), nil
-	case looksLikeFlag(q.Subject):
-		return slices.Concat([]string{q.Verb}, flags, []string{"--", q.Subject}), nil
-	}
-	return slices.Concat([]string{q.Verb, q.Subject}, flags), nil
+	flags = append(flags, advice.Flag("data", folder)...)
+	return advice.Arguments(q.Verb, q.Subject, flags...), nil
 }
-
-func flagWith(name, value string) []string {
-	if looksLikeFlag(value) {
-		return []string{"--" + name + "=" + value}
-	}
-	return []string{"--" + name, value}
-}
-
-// looksLikeFlag also counts long dashes, because the command line accepts them in place of "--".
-func looksLikeFlag(text string) bool { return strings.IndexAny(text, "-–—") == 0 }
 
 // cannotBePasted reports whether a terminal would act on a character, even between quotes.
 func cannotBePasted(r rune) bool { return unicode.IsControl(r) && r != '\n' }

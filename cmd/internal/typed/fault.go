@@ -109,7 +109,7 @@ func checkSides(kind scenarios.FaultKind, sides [][]string) error {
 	case kind == scenarios.FaultPartition && len(sides) < 2:
 		return errors.New("expected two or more sides, each a comma-separated list of capitals")
 	case kind == scenarios.FaultCut && names != 2 && !slices.Equal(all, []string{"everything"}):
-		return errors.New(`expected the two ends of a link (to cut all of a node's links, use "parley isolate")`)
+		return errors.New(`expected the two ends of a link (to cut all of a node's links, use "isolate")`)
 	case DetailFlag(kind) != "" && (names == 0 || names > 2):
 		return errors.New("expected the two ends of a link, or one capital for all its links")
 	case names == 0 && (kind == scenarios.FaultCrash || kind == scenarios.FaultIsolate):

@@ -95,7 +95,7 @@ func backUp(ctx context.Context, e *console.Env, s *connect.Session, file string
 	}
 	if b.Info.Sequence == 0 {
 		return info, fmt.Errorf("backup: nothing was saved, because the record on %s's node is empty.\n"+
-			`Choose another node with --at ID (see "parley status")`, b.Info.Capital)
+			"Choose another node with --at ID (see %s)", b.Info.Capital, s.Command("status"))
 	}
 	if stream != nil {
 		_, err = stream.Write(content)

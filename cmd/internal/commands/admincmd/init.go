@@ -1,7 +1,6 @@
 package admincmd
 
 import (
-	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -12,7 +11,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/inputs"
 	"github.com/parley-sim/parley/cmd/internal/launch"
-	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -61,12 +60,12 @@ func InitCommand(e *console.Env) *cli.Command {
 			for _, x := range made.Configs {
 				rows = append(rows, []string{x.Capital, x.Raft.Address(), "https://" + x.API.Address(), filepath.Join(folder, filepath.Base(x.Folder()))})
 			}
-			next := fmt.Sprintf("Copy each directory to its machine and start the node there, for example:\n"+
-				"  parley node --config %s",
-				child.Quote(filepath.Join(filepath.Base(made.Configs[0].Folder()), host.ConfigFile)))
+			next := "Copy each directory to its machine and start the node there, for example:\n  " +
+				advice.Line("node", "--config", filepath.Join(filepath.Base(made.Configs[0].Folder()), host.ConfigFile))
 			if c.String("hosts") == "" {
-				next = fmt.Sprintf("These nodes can run only on this machine. To start them: parley up --data %s\n"+
-					`To use several machines, rerun "parley init" with --hosts FILE and a new directory.`, child.Quote(folder))
+				up := advice.LineOn("up", "", advice.Flag("data", folder)...)
+				next = "These nodes can run only on this machine. To start them: " + up + "\n" +
+					`To use several machines, rerun "parley init" with --hosts FILE and a new directory.`
 			}
 			return e.Print("Created %s with directories for %s\n\n%s\n%s\n"+
 				"%sKeep the directories private: they contain secret keys.\nKeep %s: you need it to issue new certificates.\n",

@@ -41,7 +41,7 @@ func RaftCommands(e *console.Env) []*cli.Command {
 			st := s.Status(ctx, s.Reader, s.Consistency)
 			if st.Leader == "" {
 				return &console.Failure{Status: sim.StatusUnknown, Text: cmp.Or(noLeader(s, st),
-					`no known leader. Try again in a moment, or run "parley status" to see which nodes are running`)}
+					"no known leader. Try again in a moment, or run "+s.Command("status")+" to see which nodes are running")}
 			}
 			return e.Output(c, map[string]any{"leader": st.Leader, "raft_term": st.RaftTerm}, st.Leader+"\n")
 		}),
@@ -98,7 +98,7 @@ func transferLeadership(ctx context.Context, c *cli.Context, s *connect.Session,
 	case isDown:
 		return none, notResponding(s, s.Network(c.Context), to)
 	case errors.Is(err, node.ErrUnavailable), errors.Is(err, context.DeadlineExceeded):
-		cause := cmp.Or(s.Diagnose(c.Context, to), `check "parley status", and try again if necessary`)
+		cause := cmp.Or(s.Diagnose(c.Context, to), "check "+s.Command("status")+", and try again if necessary")
 		return none, fmt.Errorf("could not confirm that %s's node became leader: %s", to, cause)
 	}
 	return a, err

@@ -15,6 +15,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/build"
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/launch"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/identity"
@@ -124,7 +125,7 @@ func runNode(e *console.Env, c *cli.Context) (err error) {
 	}
 	err = e.Print("%shttps://%s, Raft on %s\n", config.Ready(), config.API.Address(), h.Wire().Address())
 	if err == nil && c.Bool("page") {
-		if p := launch.ServePage(running, e, config, page.Typed{}); p != nil {
+		if p := launch.ServePage(running, e, config, page.Typed{Flags: advice.Flag("data", config.Folder())}); p != nil {
 			defer p.Close()
 			err = e.Print("page: %s\n", p.Address)
 		}

@@ -12,7 +12,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/notes"
 	"github.com/parley-sim/parley/cmd/internal/proof"
-	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"
@@ -72,9 +72,9 @@ func capitalsToRestore(c *cli.Context) ([]*host.Config, error) {
 	}
 	configs, err := host.Configs(who.Data)
 	if err != nil && !host.IsConference(who.Data) && host.CheckReadable(who.Data) == nil {
-		return nil, console.Usagef("restore: %v.\nTo restore into a new cluster, first run \"parley init SCENARIO -o %s\".\n"+
+		return nil, console.Usagef("restore: %v.\nTo restore into a new cluster, first run %s.\n"+
 			`Then copy each capital's old signing.key to its new directory, and rerun "parley restore"`,
-			err, child.Quote(who.Data))
+			err, advice.Command("init", "SCENARIO", "-o", who.Data))
 	}
 	return configs, err
 }
@@ -89,18 +89,15 @@ func missingTarget(c *cli.Context) error {
 	if len(clusters) > 1 {
 		return console.Usagef("%s\nAvailable clusters: %s", problem, console.And(clusters))
 	}
-	command := "parley restore " + child.Quote(c.Args().First())
-	if as := c.String("as"); as != "" {
-		command += " --as " + child.Quote(as)
-	}
+	flags := console.FlagsAsTyped(c, "as")
 	if without := c.StringSlice("without"); len(without) > 0 {
-		command += " --without " + strings.Join(console.NamesOf(without, child.Quote), ",")
+		flags = append(flags, advice.Flag("without", strings.Join(without, ","))...)
 	}
 	for _, flag := range console.Those([]string{"force", "json"}, c.Bool) {
-		command += " --" + flag
+		flags = append(flags, "--"+flag)
 	}
-	return console.Usagef("%s\nThe only cluster here is %s. To restore it, run:\n  %s --data %s",
-		problem, clusters[0], command, child.Quote(clusters[0]))
+	command := advice.LineOn("restore", c.Args().First(), append(flags, "--data", clusters[0])...)
+	return console.Usagef("%s\nThe only cluster here is %s. To restore it, run:\n  %s", problem, clusters[0], command)
 }
 
 // leftOut returns the ids of the capitals that --without names. The settings know most capitals;

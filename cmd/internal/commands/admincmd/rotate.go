@@ -6,6 +6,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,8 +15,8 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/commands/movecmd"
 	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node"
-	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -66,7 +67,7 @@ func rotateCertificate(e *console.Env, c *cli.Context) error {
 	if err != nil {
 		return console.Usagef("%v", err)
 	}
-	defer e.PrintErr("parley: the old certificate stays valid until it expires. %s", movecmd.ShutOutAdvice)
+	defer e.PrintErr("parley: the old certificate stays valid until it expires. %s", movecmd.ShutOutAdvice(s))
 	until := capital.Certificate.NotAfter.UTC()
 	return e.Output(c, map[string]any{"capital": capital.ID, "serial": capital.Certificate.SerialNumber.Text(16),
 		"until": until.Format(time.RFC3339)},
@@ -92,11 +93,12 @@ func rotateAuthority(e *console.Env, c *cli.Context) error {
 		return console.Usagef("%v", err)
 	}
 	certificate := filepath.Join(folder, "ca.crt")
+	renew := advice.LineOn("rotate", "certificate", slices.Concat(advice.Flag("ca", folder), s.As("ID"))...)
 	return e.Output(c, map[string]any{"folder": folder, "until": authority.Certificate().NotAfter.UTC().Format(time.RFC3339)},
 		fmt.Sprintf("Created a new certificate authority in %s. Complete each step on all nodes before starting the next:\n"+
-			"  1. Append %s to the node's ca.crt.\n  2. parley rotate certificate --ca %s --as ID\n"+
+			"  1. Append %s to the node's ca.crt.\n  2. %s\n"+
 			"  3. Replace the node's ca.crt with %[2]s.\n",
-			folder, certificate, child.Quote(folder)))
+			folder, certificate, renew))
 }
 
 // rotateKey writes a new signing key to a separate file, unless one is there already, and submits a
@@ -118,8 +120,8 @@ func rotateKey(ctx context.Context, e *console.Env, c *cli.Context, s *connect.S
 			return err
 		}
 		defer e.PrintErr("parley: update your backup copy of %s, which now contains the new key.\n"+
-			`Then run "parley backup -o FILE": restoring an older backup would make the old key valid again`,
-			filepath.Join(folder, "signing.key"))
+			"Then run %s: restoring an older backup would make the old key valid again",
+			filepath.Join(folder, "signing.key"), s.Command("backup", "-o", "FILE"))
 	}
 	return movecmd.PrintAnswer(e, c, s, move, answer)
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/host"
 )
 
@@ -87,8 +88,8 @@ func reportStrays(ctx context.Context, e *console.Env, c *host.Conference) error
 	})
 	for _, x := range client.Machines(ctx, strays) {
 		if x.Answered() && !host.IsConference(filepath.Dir(x.Data)) { // otherwise it has a folder, elsewhere
-			e.PrintErr(`parley: %s's node is still running, but its directory is gone. To stop it, run "%s"`,
-				x.ID, console.StopCommand(x.PID))
+			e.PrintErr(`parley: %s's node is still running, but its directory is gone. To stop it, run %s`,
+				x.ID, advice.Quoted(console.StopCommand(x.PID)))
 		}
 	}
 	return nil

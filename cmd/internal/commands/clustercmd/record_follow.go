@@ -152,7 +152,7 @@ func follow(ctx context.Context, e *console.Env, s *connect.Session, first uint6
 		case raft.Leader == "" && warning == nil:
 			warning = time.AfterFunc(leaderlessWarning, func() {
 				e.PrintErr("parley: warning: %s's node has no leader, so newer moves may be missing. Still waiting; "+
-					`run "parley status" to see which nodes are reachable`, raft.Capital)
+					"run %s to see which nodes are reachable", raft.Capital, s.Command("status"))
 			})
 		case raft.Leader != "" && warning != nil:
 			if !warning.Stop() {

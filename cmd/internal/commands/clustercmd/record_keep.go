@@ -119,10 +119,9 @@ func keepTyped(e *console.Env, c *cli.Context, from *typedSource) error {
 	name := c.String("keep")
 	typed, err := keep.Cluster(from.record, from.notes, from.plans)
 	if err != nil {
-		return console.Usagef("record: cannot save a scenario: %v.\n"+
-			`To back up the record instead, run "parley backup -o FILE"`, err)
+		return console.Usagef("record: cannot save a scenario: %v%s", err, backupAdvice(c))
 	}
-	file, played, err := playTyped(c.Context, e, name, typed)
+	file, played, err := playTyped(e, c, name, typed)
 	if err != nil {
 		return err
 	}
@@ -147,21 +146,29 @@ func keepTyped(e *console.Env, c *cli.Context, from *typedSource) error {
 	return errors.Join(e.Output(c, out, e.Wrap(c, text.Clean(told)+"\n")), console.Exit(status))
 }
 
+// backupAdvice ends the error about a record that cannot be kept, unless that record is a backup.
+func backupAdvice(c *cli.Context) string {
+	s, err := connect.FindCapital(c, false)
+	if c.NArg() > 0 || err != nil {
+		return ""
+	}
+	return ".\nTo back up the record instead, run " + s.Command("backup", "-o", "FILE")
+}
+
 // playTyped returns the file and its run. Its answers name their versions only if it needs that to end as the cluster did.
-func playTyped(ctx context.Context, e *console.Env, name string, typed *keep.Typed) (file string, played *sim.Report, err error) {
+func playTyped(e *console.Env, c *cli.Context, name string, typed *keep.Typed) (file string, played *sim.Report, err error) {
 	defer e.CountSeconds("running " + name)()
 	for _, withVersions := range []bool{false, true} {
 		file = typed.Text(withVersions)
 		if len(file) > scenarios.MaxSize {
-			return "", nil, console.Usagef("record: %s would not fit in a scenario file (%d bytes; the limit is %d).\n"+
-				`To back up the record instead, run "parley backup -o FILE"`,
-				text.Count(typed.Moves, "move"), len(file), scenarios.MaxSize)
+			return "", nil, console.Usagef("record: %s would not fit in a scenario file (%d bytes; the limit is %d)%s",
+				text.Count(typed.Moves, "move"), len(file), scenarios.MaxSize, backupAdvice(c))
 		}
 		s, err := scenarios.Parse(name, []byte(file))
 		if err != nil {
 			return "", nil, console.Usagef("record: this record cannot be saved as a valid scenario:\n%v", err)
 		}
-		result := e.Pool.Play(ctx, &worker.Job{Scenario: s, On: sim.Virtual, Brief: true})
+		result := e.Pool.Play(c.Context, &worker.Job{Scenario: s, On: sim.Virtual, Brief: true})
 		if result.Err != nil {
 			return "", nil, fmt.Errorf("record: the scenario failed to run and was not saved: %w", result.Err)
 		}

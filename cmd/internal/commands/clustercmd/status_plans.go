@@ -26,15 +26,15 @@ func planLines(ctx context.Context, s *connect.Session, st *host.ConferenceStatu
 		return "No plan has been proposed.\n"
 	}
 	if connect.Furthest(st.Capitals).Sequence > maxMovesRead {
-		return outcomeLines(st.Plans, "the record is too long")
+		return outcomeLines(s, st.Plans, "the record is too long")
 	}
 	charter, err := s.ReadCharter(ctx)
 	if err != nil {
-		return outcomeLines(st.Plans, recordUnread)
+		return outcomeLines(s, st.Plans, recordUnread)
 	}
 	words, page := s.Words(charter), text.NewPage(style)
 	if _, err := s.TellRecord(ctx, words, st.Plans); err != nil {
-		return outcomeLines(st.Plans, recordUnread)
+		return outcomeLines(s, st.Plans, recordUnread)
 	}
 	for i := range st.Plans {
 		page.Para(text.Plain, "", "  ", words.PlanLine(&st.Plans[i]))
@@ -43,7 +43,7 @@ func planLines(ctx context.Context, s *connect.Session, st *host.ConferenceStatu
 }
 
 // outcomeLines says about each plan only what needs no record.
-func outcomeLines(plans []terms.PlanView, reason string) (lines string) {
+func outcomeLines(s *connect.Session, plans []terms.PlanView, reason string) (lines string) {
 	for _, v := range plans {
 		state := strings.ToUpper(string(v.Outcome))
 		if v.Agreement != nil {
@@ -54,7 +54,7 @@ func outcomeLines(plans []terms.PlanView, reason string) (lines string) {
 		}
 		lines += fmt.Sprintf("%s v%d: %s\n", text.OneLine(v.ID), v.Version, state)
 	}
-	return lines + "Votes are not shown, because " + reason + ". Run \"parley plans\".\n"
+	return lines + "Votes are not shown, because " + reason + ". Run " + s.Command("plans") + ".\n"
 }
 
 // readPlans sets the plans for --json, and returns their text for --verbose.
@@ -71,5 +71,5 @@ func (shown *shownStatus) readPlans(ctx context.Context, e *console.Env, c *cli.
 			shown.Plans = append(shown.Plans, report.PlanJSON(charter, &st.Plans[i]))
 		}
 	}
-	return outcomeLines(st.Plans, recordUnread)
+	return outcomeLines(s, st.Plans, recordUnread)
 }

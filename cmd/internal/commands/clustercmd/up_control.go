@@ -7,6 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/launch"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/sim/live"
 )
 
@@ -14,8 +15,9 @@ import (
 // can often read a log file.
 func wantsControl(e *console.Env, c *cli.Context) (bool, error) {
 	if c.Bool("control") && c.Bool("detach") {
-		return false, console.Usagef("up: --control cannot be used with --detach, which serves no page.\n" +
-			`Start the cluster without --control, and then run "parley view --control"`)
+		view := advice.CommandOn("view", "", append([]string{"--control"}, console.FlagsAsTyped(c, "data")...)...)
+		return false, console.Usagef("up: --control cannot be used with --detach, which serves no page.\n"+
+			"Start the cluster without --control, and then run %s", view)
 	}
 	if c.Bool("control") && c.Bool("no-page") {
 		return false, console.Usagef("up: --control and --no-page cannot be used together; remove one of them")
@@ -29,7 +31,7 @@ func wantsControl(e *console.Env, c *cli.Context) (bool, error) {
 
 // serveControl returns nil if the cluster cannot have controls. It says why only if the user has asked for them.
 func serveControl(ctx context.Context, e *console.Env, c *cli.Context, p *live.Server, folder string) *launch.Control {
-	control, err := launch.ServeControl(ctx, e, p, 0, folder, "parley up --control")
+	control, err := launch.ServeControl(ctx, e, p, 0, folder, "up")
 	if err != nil && c.Bool("control") {
 		e.PrintErr("parley: warning: there is no control link: %v", err)
 	}

@@ -21,15 +21,16 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 )
 
+var errNoFolder = errors.New("the data directory is missing")
+
 // folderOf returns the settings of a capital that a fault hits.
-func folderOf(s *connect.Session, conference *host.Conference, id string) (*host.Config, error) {
+func folderOf(conference *host.Conference, id string) (*host.Config, error) {
 	i := slices.IndexFunc(conference.Configs, func(x *host.Config) bool { return x.Capital == id })
 	if i < 0 {
 		if err := host.CheckReadable(filepath.Join(conference.Folder, id)); err != nil {
 			return nil, err
 		}
-		return nil, console.Usagef("%s is missing %s's data directory.\n%s",
-			conference.Folder, id, s.MissingAdvice(id))
+		return nil, errNoFolder
 	}
 	config := conference.Configs[i]
 	if !host.IsLoopback(config.API.Address()) {
@@ -54,12 +55,22 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 	}
 	var configs []*host.Config
 	var skipped []error
+	var missing []string
 	for _, id := range ids {
-		if config, err := folderOf(s, conference, id); err != nil {
+		config, err := folderOf(conference, id)
+		switch {
+		case errors.Is(err, errNoFolder):
+			missing = append(missing, id)
+		case err != nil:
 			skipped = append(skipped, err)
-		} else {
+		default:
 			configs = append(configs, config)
 		}
+	}
+	if len(missing) > 0 {
+		whose := console.NamesOf(missing, func(id string) string { return id + "'s" })
+		skipped = append(skipped, console.Usagef("%s is missing %s data directory.\n%s",
+			conference.Folder, console.And(whose), s.MissingAdvice(missing...)))
 	}
 	canDoPart := f.Kind == scenarios.FaultRestart && len(configs) > 0
 	if len(skipped) > 0 && !canDoPart {
@@ -148,8 +159,8 @@ func changeLines(ctx context.Context, c *cli.Context, s *connect.Session, confer
 	if errors.Join(errs...) == nil {
 		return linesDone(f), nil
 	}
-	advice := cmp.Or(s.DownText(s.Network(c.Context)), `Run "parley status" to check the links`)
-	return "", fmt.Errorf("%s was only partly applied: %s\n%s", f.Kind, whyUnchanged(conference, errs), advice)
+	step := cmp.Or(s.DownText(s.Network(c.Context)), "Run "+s.Command("status")+" to check the links")
+	return "", fmt.Errorf("%s was only partly applied: %s\n%s", f.Kind, whyUnchanged(conference, errs), step)
 }
 
 // whyUnchanged words the errors of changeLines, which has one for each of the conference's nodes.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
@@ -70,14 +71,13 @@ func skip(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Sessio
 		return console.Usagef("skip: cannot advance all clocks: %s is missing the data directory for %s. "+
 			"Nothing was changed.\n%s", conference.Folder, console.And(lacking), s.MissingAdvice(lacking...))
 	}
+	example := advice.CommandOn("skip", "5d", s.FaultFlags()...)
 	switch {
 	case length == 0 && before == nil:
 		return console.Usagef("skip: cannot find the next deadline, because no node is responding. %s.\n"+
-			`To skip without the nodes, specify a duration, as in "parley skip 5d"`,
-			s.DownAdvice(s.Network(c.Context).Down...))
+			"To skip without the nodes, specify a duration, as in %s", s.DownAdvice(s.Network(c.Context).Down...), example)
 	case length == 0 && before.NextDeadline == 0:
-		return console.Usagef("skip: no plan or agreement has an upcoming deadline.\n" +
-			`Specify a duration, as in "parley skip 5d"`)
+		return console.Usagef("skip: no plan or agreement has an upcoming deadline.\nSpecify a duration, as in %s", example)
 	}
 	skipped, err := conference.Skip(ctx, func(now terms.Instant) terms.Instant {
 		if length == 0 {
@@ -100,7 +100,7 @@ func skip(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Sessio
 	})
 	clocks := e.Wrap(c, clocksText(conference.Charter, &out))
 	if c.Err() != nil {
-		return e.Output(c, out, clocks+"Run \"parley record\" to see which deadlines passed.\n")
+		return e.Output(c, out, clocks+e.Wrap(c, seeDeadlines(s)))
 	}
 	return e.Output(c, after, clocks+*told)
 }
@@ -227,7 +227,11 @@ func fellDue(ctx context.Context, s *connect.Session, before *api.State, out *sk
 		})
 	}
 	if err != nil || before == nil {
-		return "The new time was recorded. Run \"parley record\" to see which deadlines passed.\n"
+		return "The new time was recorded. " + seeDeadlines(s)
 	}
 	return cmp.Or(eventsOnce(charter, out.Events), "No deadlines passed.\n")
+}
+
+func seeDeadlines(s *connect.Session) string {
+	return "Run " + s.Command("record") + " to see which deadlines passed.\n"
 }

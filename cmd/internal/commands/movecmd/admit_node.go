@@ -18,7 +18,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/launch"
-	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/terms"
@@ -59,7 +59,7 @@ func (mm *memberMove) newFolder(ctx context.Context, x *terms.Capital) error {
 			e.PrintErr("parley: created directory %s", folder)
 		} else {
 			e.PrintErr("parley: created directory %s. Once %s is admitted, start its node with:\n  %s",
-				folder, x.ID, child.ShellLine("node", "--config", file))
+				folder, x.ID, advice.Line("node", "--config", file))
 		}
 	} else {
 		e.WarnIgnored(c, "because "+folder+" already has a node", "ca")
@@ -127,8 +127,8 @@ func (mm *memberMove) startNode(x *terms.Capital) error {
 	}
 	options := launch.StartOptions(mm.e, true, launch.LastLogLevel(mm.s.Config))
 	if err := conference.Restart(mm.c.Context, config, options); err != nil {
-		return fmt.Errorf("%s is admitted, but its node did not start: %w\nTo try again, run: %s",
-			x.ID, err, child.ShellLine("restart", x.ID, "--data", mm.s.Folder))
+		return fmt.Errorf("%s is admitted, but its node did not start: %w\nTo start it, run: %s",
+			x.ID, err, advice.LineOn("restart", x.ID, mm.s.FaultFlags()...))
 	}
 	mm.awaitNode(x, config)
 	mm.e.PrintErr("parley: started %s's node", x.ID)

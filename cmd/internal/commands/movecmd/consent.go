@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -12,9 +13,9 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
-	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -141,24 +142,8 @@ func versionAdvice(s *connect.Session, c *cli.Context, m *terms.Move) string {
 	if !found {
 		return ""
 	}
-	target := child.Quote(m.Plan) + " --as " + child.Quote(m.Capital) + flagsAsTyped(c, "data", "api", "identity", "context")
-	details := flagsAsTyped(c, "set", "drop", "citing", "if", "no-consent", "saying", "time")
-	const advice = "To read it: parley plan %s\nThen retry: parley %s %[1]s%[3]s --version %d"
-	return text.Clean(fmt.Sprintf(advice, target, m.Verb, details, plan.Version)) + "\n"
-}
-
-// flagsAsTyped writes those of some flags that a command has, each after a space.
-func flagsAsTyped(c *cli.Context, names ...string) (line string) {
-	for _, name := range console.Those(names, c.IsSet) {
-		values := c.StringSlice(name)
-		if on, isSwitch := c.Value(name).(bool); isSwitch {
-			line += fmt.Sprintf(" --%s=%t", name, on)
-		} else if values == nil {
-			values = []string{c.String(name)}
-		}
-		for _, value := range values {
-			line += " --" + name + " " + child.Quote(value)
-		}
-	}
-	return line
+	details := console.FlagsAsTyped(c, "set", "drop", "citing", "if", "no-consent", "saying", "time")
+	flags := slices.Concat(s.As(m.Capital), details, []string{"--version", strconv.Itoa(plan.Version)})
+	return fmt.Sprintf("To read it: %s\nThen retry: %s\n",
+		advice.LineOn("plan", m.Plan, s.As(m.Capital)...), advice.LineOn(string(m.Verb), m.Plan, flags...))
 }

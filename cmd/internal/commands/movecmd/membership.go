@@ -28,6 +28,7 @@ type memberMove struct {
 	followsOther bool // the same command has acted for another capital already
 
 	madeFolder string // the directory that was created for the move; "" if none was
+	isRecorded bool   // the move is in the record, whatever fails afterwards
 	mayCount   bool   // the move is recorded, or still can be
 	isCarried  bool   // it has completed the admission or the expulsion
 }
@@ -43,6 +44,7 @@ func memberAction(e *console.Env, act func(*memberMove, context.Context) error) 
 		}
 		isGroup := !isList && len(makers) > 1
 		var last *memberMove
+		j := new(joint)
 		agree := connect.AsCapital(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			own := s.Charter.Capital(s.Config.Capital)
 			isObserver := own != nil && own.Role == terms.Observer
@@ -50,14 +52,16 @@ func memberAction(e *console.Env, act func(*memberMove, context.Context) error) 
 				return nil
 			}
 			last = &memberMove{e: e, c: c, s: s, followsOther: last != nil}
-			return act(last, ctx)
+			err := act(last, ctx)
+			j.isRecorded = last.isRecorded
+			return err
 		})
 		if len(makers) < 2 {
 			return agree(c)
 		}
 		subject := scenarios.MatchID(c.Args().First(), makers)
 		others := console.Those(makers, func(id string) bool { return id != subject })
-		err = new(joint).inTurn(e, c, others, agree)
+		err = j.inTurn(e, c, others, agree)
 		if err == nil && last == nil {
 			return console.Usagef("--as: that group has only observers, who have no say on membership")
 		}
@@ -92,7 +96,8 @@ func (mm *memberMove) agree(ctx context.Context, m *terms.Move, subject string) 
 	if err != nil {
 		return err
 	}
-	mm.mayCount = a.Outcome == node.Recorded || a.MayBeRecorded
+	mm.isRecorded = a.Outcome == node.Recorded
+	mm.mayCount = mm.isRecorded || a.MayBeRecorded
 	state := membership{moveAnswer: moveAnswer{*a, a.Index, a.Reason, a.MayBeRecorded},
 		Agreed: []string{}, NotYet: []string{}, Needs: "all other capitals except observers agree"}
 	if s.Charter.Membership != nil {
@@ -130,17 +135,17 @@ func (mm *memberMove) agree(ctx context.Context, m *terms.Move, subject string) 
 	}
 	if state.Carried && m.Verb == terms.VerbExpel {
 		state.RemovalWaitsFor = removalWaitsFor(s.Network(ctx), subject)
-		if warning := removalText(subject, state.RemovalWaitsFor); !e.IsRepeat(warning) {
+		if warning := removalText(s, subject, state.RemovalWaitsFor); !e.IsRepeat(warning) {
 			text += e.Wrap(c, warning)
 		}
 	}
 	if a.Outcome == node.Recorded {
-		if effect := mm.effectOnVotes(list, m, a, subject); !e.IsRepeat(effect) {
-			text += effect
-		}
+		text += mm.effectOnVotes(list, m, a, subject)
 	}
 	for _, o := range state.AgreeAgain {
-		text += agreeAgainText(c, list, o, m.Capital)
+		if !e.IsRepeat("agree again to " + string(o.Verb) + " " + o.Capital) {
+			text += agreeAgainText(s, list, o)
+		}
 	}
 	return errors.Join(e.Output(c, state, text), console.Exit(outcomeStatus[a.Outcome]))
 }

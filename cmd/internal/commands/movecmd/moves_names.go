@@ -11,9 +11,9 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/typed"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
-	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -86,7 +86,7 @@ func allNames(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 			}
 		}
 		if verb == terms.VerbDo {
-			return known, checkAdopted(state.Plans, scenario, known, typed.Subject(c))
+			return known, checkAdopted(s, state.Plans, scenario, known, typed.Subject(c))
 		}
 	}
 	return known, nil
@@ -94,16 +94,16 @@ func allNames(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 
 // checkAdopted refuses an obligation of a plan that was proposed, but not adopted. Only an agreement lists its
 // obligations, so the parser would call this one unknown.
-func checkAdopted(proposed []terms.PlanView, scenario *scenarios.Scenario, known typed.Names, word string) error {
+func checkAdopted(s *connect.Session, proposed []terms.PlanView, scenario *scenarios.Scenario, known typed.Names, word string) error {
 	for _, v := range proposed {
 		plan := scenario.Plan(v.ID)
 		if plan == nil || v.Outcome == terms.Adopted {
 			continue
 		}
-		steps := console.NamesOf(plan.Draft.Steps, func(s terms.Step) string { return s.ID })
+		steps := console.NamesOf(plan.Draft.Steps, func(x terms.Step) string { return x.ID })
 		if step := scenarios.MatchID(word, steps); slices.Contains(steps, step) && !known.Has(step) {
 			return console.Usagef("do: obligation %q belongs to plan %q, which has not been adopted\n"+
-				`To see the plan's status, run "parley plan %s"`, step, v.ID, child.Quote(v.ID))
+				"To see the plan's status, run %s", step, v.ID, advice.CommandOn("plan", v.ID, s.Flags()...))
 		}
 	}
 	return nil

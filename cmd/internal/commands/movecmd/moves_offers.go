@@ -37,6 +37,6 @@ func refreshAgenda(ctx context.Context, s *connect.Session, c *cli.Context, verb
 func warnOfLasts(e *console.Env, charter *terms.Charter, m *terms.Move) {
 	if connect.SetsTerm(connect.OfferOf(m), "lasts") && agenda.TakesWords(charter, "lasts") {
 		e.PrintErr(`parley: warning: a term named "lasts" does not set the agreement's duration; ` +
-			`use "parley propose --lasts" instead`)
+			"propose the plan with --lasts instead")
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/terms"
@@ -19,6 +20,9 @@ import (
 type joint struct {
 	verb    terms.Verb
 	consent *terms.Move // to the text that the first has made; nil before that
+
+	session    *connect.Session // in which that text was made
+	isRecorded bool             // the move of the present turn is in the record, so it must not be retried
 }
 
 func (j *joint) makesText() bool { return j.verb == terms.VerbPropose || j.verb == terms.VerbAmend }
@@ -47,16 +51,18 @@ func (j *joint) inTurn(e *console.Env, c *cli.Context, makers []string, makeMove
 		return err
 	}
 	defer e.SuppressRepeats()() // each turn reads the same command line, and finds the same warnings
+	connect.ShareAdvice(c)
 	worst := sim.StatusHeld
 	for i, id := range makers {
 		if err := c.Set("as", id); err != nil {
 			return err
 		}
+		j.isRecorded = false
 		err := makeMove(c)
 		status := sim.Status(e.Report(err))
 		worst = max(worst, status)
 		hasOutcome := err == nil || strings.TrimSpace(err.Error()) == "" // it is printed, and the error is only a status
-		if status == sim.StatusUnknown {
+		if status == sim.StatusUnknown && !j.isRecorded {
 			adviseAlone(e, id, j)
 		}
 		if rest := makers[i+1:]; len(rest) > 0 && (!hasOutcome || c.Err() != nil || j.makesText() && j.consent == nil) {
@@ -70,8 +76,8 @@ func (j *joint) inTurn(e *console.Env, c *cli.Context, makers []string, makeMove
 // adviseAlone says how to repeat the move of one capital, and not those of the others.
 func adviseAlone(e *console.Env, id string, j *joint) {
 	if m := j.consent; m != nil {
-		e.PrintErr("parley: to retry that move, use this command instead: %s",
-			child.ShellLine("consent", m.Plan, "--version", strconv.Itoa(m.Version), "--as", id))
+		flags := append([]string{"--version", strconv.Itoa(m.Version)}, j.session.As(id)...)
+		e.PrintErr("parley: to retry that move, use this command instead: %s", advice.LineOn("consent", m.Plan, flags...))
 	} else {
 		e.PrintErr("parley: to retry only that move, use --as %s", child.Quote(id))
 	}
@@ -118,8 +124,10 @@ func makeMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 	if err != nil {
 		return err
 	}
+	j.isRecorded = answer.Outcome == node.Recorded
 	version := connect.VersionMadeBy(&terms.Entry{Move: *move, Result: answer.Result})
-	if version > 0 && answer.Outcome == node.Recorded {
+	if version > 0 && j.isRecorded {
+		j.session = s
 		j.consent = &terms.Move{Verb: terms.VerbConsent, Plan: move.Plan, Version: version}
 	}
 	defer tellGuess(e, c, s, move, answer) // below the answer

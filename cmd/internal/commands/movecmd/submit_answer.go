@@ -25,7 +25,7 @@ func answerText(e *console.Env, c *cli.Context, s *connect.Session, m *terms.Mov
 	if c.Bool("json") {
 		return ""
 	}
-	words, style := report.WordsForCommands(s.Charter), e.Style(c)
+	words, style := s.Words(s.Charter), e.Style(c)
 	notes := text.NewPage(style)
 	note := func(line string) { notes.Line(e.Wrap(c, text.Clean(line))) } // it keeps commands whole
 	word := map[node.Outcome]string{node.Recorded: "RECORDED:", node.Refused: "REFUSED:"}[a.Outcome]
@@ -48,7 +48,7 @@ func answerText(e *console.Env, c *cli.Context, s *connect.Session, m *terms.Mov
 	}
 	if a.Unsaved {
 		note(fmt.Sprintf("WARNING: the data file on %s's node was deleted, moved or replaced. "+
-			`Run "parley backup -o FILE" now, then check "parley status".`, m.Capital))
+			"Run %s now, then check %s.", m.Capital, s.Command("backup", "-o", "FILE"), s.Command("status")))
 	}
 	return row + notes.String()
 }

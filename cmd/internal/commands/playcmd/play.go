@@ -12,7 +12,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/inputs"
 	"github.com/parley-sim/parley/cmd/internal/play"
-	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/sim"
@@ -147,19 +147,19 @@ func (p *player) Save(s *play.Script) error {
 func (p *player) howToReplay() string {
 	s := &p.game.Script
 	if s.Keep != "" {
-		return "Kept    parley run " + text.Clean(child.Quote(s.Keep)) + "\n"
+		return "Kept    " + advice.Line("run", advice.File(s.Keep)) + "\n"
 	}
 	if s.Steps == nil && s.Horizon == "" {
 		return ""
 	}
-	command := "parley run " + child.Quote(p.c.Args().First())
+	arguments := []string{"run", advice.File(p.c.Args().First())}
 	if s.Seed != s.Own.Seed {
-		command += fmt.Sprint(" --seed ", s.Seed)
+		arguments = append(arguments, "--seed", fmt.Sprint(s.Seed))
 	}
 	for _, step := range s.Steps {
-		command += " --with " + child.Quote(step)
+		arguments = append(arguments, "--with", step)
 	}
-	again := "Again   " + text.Clean(command) + "\n"
+	again := "Again   " + advice.Line(arguments...) + "\n"
 	if s.Horizon != "" {
 		again += "        To replay the whole session, add this line to the file: horizon: " + s.Horizon + "\n"
 	}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
@@ -31,7 +31,7 @@ func (p *player) Begin() (head string, err error) {
 	}
 	p.page.Begin(p.client, conference.Charter)
 	return "Watch   " + p.page.Address + "\n" +
-		"        parley log --watch --data " + child.Quote(p.folder) + "\n" +
+		"        " + advice.Line("log", "--watch", "--data", p.folder) + "\n" +
 		"Type    Enter for the next event, a move, a fault, or help\n\n", nil
 }
 

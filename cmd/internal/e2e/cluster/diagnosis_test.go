@@ -115,19 +115,19 @@ func TestOneNextStepInEachState(t *testing.T) {
 		move              int // exit status
 		enter             func()
 	}{
-		{"frozen", fmt.Sprint(pid, `", then "parley restart`, data), "isle", 3,
+		{"frozen", fmt.Sprint(pid, `", then…parley restart`, data), "isle", 3,
 			func() { sendSignal(t, configOf(c, "isle"), sigStop) }},
-		{"down", `To start isle, run "parley restart` + data, "isle", 3, func() { m.Want(0, "crash isle") }},
-		{"no quorum", `To start south and isle, run "parley restart` + data, "north", 3,
+		{"down", `To start isle, run…parley restart` + data, "isle", 3, func() { m.Want(0, "crash isle") }},
+		{"no quorum", `To start south and isle, run…parley restart` + data, "north", 3,
 			func() { m.Want(0, "crash south") }},
-		{"stopped", `The cluster is stopped. To start it, run "parley up` + data, "north", 3, down},
+		{"stopped", `The cluster is stopped. To start it, run…parley up` + data, "north", 3, down},
 		{"directories missing", "--without south,isle", "north", 3, func() {
 			m.Want(0, "restart", "Restarted: north, south and isle") // it works on a stopped cluster
 			down()
 			remove("south")
 			remove("isle")
 		}},
-		{"none yet", `run "parley up north south isle` + data, "north", 2, func() { remove("") }},
+		{"none yet", `run…parley up north south isle` + data, "north", 2, func() { remove("") }},
 	} {
 		state.enter()
 		fill := strings.NewReplacer("MOVER", state.mover, "FILE", filepath.Join(t.TempDir(), "backup"))
@@ -135,7 +135,7 @@ func TestOneNextStepInEachState(t *testing.T) {
 			t.Run(state.name+": "+line, func(t *testing.T) {
 				var steps []string
 				if status != 0 || line == "status" || line == "log" {
-					steps = append(steps, state.step)
+					steps = strings.Split(state.step, "…") // a long command has no quotation marks
 				}
 				out := harness.LocalCluster{T: t, Folder: m.Folder}.Eventually(status, fill.Replace(line), steps...)
 				if rawNetworkError.MatchString(out) {
@@ -200,7 +200,7 @@ func TestABlockedElectionNamesTheNodeToStart(t *testing.T) {
 	for line, status := range map[string]int{
 		"status": 0, "restart cora": 0, "crash alba": 0, "leader": 3, "record": 3, "say hello --as dunmore": 3,
 	} {
-		m.Eventually(status, line, blockedCause, `To start alba, run "parley restart`, "If alba's disk is lost")
+		m.Eventually(status, line, blockedCause, "To start alba, run", "parley restart", "If alba's disk is lost")
 	}
 	m.Eventually(0, "status --json", `"blocked_election"`)
 	m.Eventually(0, "crash alba --json", `"blocked_election"`)
@@ -216,8 +216,9 @@ func TestABlockedElectionNamesTheRestore(t *testing.T) {
 	m := blockElection(t)
 	mustSucceed(t, os.RemoveAll(filepath.Join(m.Folder, "alba", "data")))
 	m.Eventually(0, "restart", blockedCause, "The record is lost on alba", "--without alba")
-	advice := m.Eventually(0, "status", blockedCause, "To continue with")
-	_, advice, _ = strings.Cut(advice, "To continue with")
+	m.Eventually(0, "status", blockedCause, "To continue with")
+	advice, _ := harness.RunParley(t, 0, "status", "--data", m.Folder, "--width", "1000")
+	_, advice, _ = strings.Cut(strings.ReplaceAll(advice, "\n", " "), "To continue with")
 	for _, command := range regexp.MustCompile(`"parley ([^"]+)"`).FindAllStringSubmatch(advice, 3) {
 		args := strings.Fields(command[1])
 		if args[0] == "up" {

@@ -132,7 +132,7 @@ func TestFaultsMustBeAllowed(t *testing.T) {
 	for _, command := range []string{"crash north", "restart", "isolate north", "cut north south", "partition north south,isle", "heal"} {
 		m.Want(2, command, "does not allow faults", `"chaos": true`)
 	}
-	m.Want(2, "cut north", "parley isolate")
+	m.Want(2, "cut north", `use "isolate"`)
 	m.Want(2, "partition north,south", "two or more sides")
 }
 

@@ -172,5 +172,5 @@ func TestAdviceWithoutADataFlag(t *testing.T) {
 	folder := filepath.Join("parley-data", "talks")
 	run(0, "init", "lost-veto", "-o", folder)
 	harness.WantText(t, run(2, "restore", "b.backup", "--force", "--without", "a,b"),
-		"parley restore b.backup --without 'a,b' --force --data "+folder)
+		"parley restore b.backup --without a,b --force --data "+folder)
 }

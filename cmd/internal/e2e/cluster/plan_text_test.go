@@ -94,7 +94,7 @@ func TestAdviceCanBePasted(t *testing.T) {
 	for _, plan := range []string{"Plan B", "Ash's plan", `the "last" offer`, "a plan with a long name of many words"} {
 		harness.RunParley(t, 0, "propose", plan, "--set", "buffer=10km", "--as", "ash", "--data", data, "--wait", "5m")
 		out, _ := harness.RunParley(t, 0, "plan", plan, "--data", data, "--wait", "5m")
-		wantPasted(t, out, `"(parley call .*)"`, "call", plan)
+		wantPasted(t, out, `(parley call .*)`, "call", plan, "--as", "ash", "--data", data)
 	}
 
 	sheet := w.Path(folder, "the terms.csv")
@@ -106,5 +106,5 @@ func TestAdviceCanBePasted(t *testing.T) {
 	w.Delete(folder, "birch")
 	w.Delete(folder, "cedar")
 	_, refusal = w.At(folder).Try("say", "hello", "--as", "ash", "--wait", "1s")
-	wantPasted(t, refusal, `"(parley restore .*?cedar)"`, "restore", data, "--data", data, "--without", "birch,cedar")
+	wantPasted(t, refusal, `(parley restore .*?cedar)`, "restore", data, "--data", data, "--without", "birch,cedar")
 }

@@ -131,7 +131,7 @@ func TestRecoveriesAfterAdmissionAndRotation(t *testing.T) {
 			admitOslo(m.Cluster, []string{"kyiv", "london", "moscow"})
 			m.Do(0, "backup", "-o", m.backup)
 			for _, id := range []string{"kyiv", "kyiv", "oslo"} {
-				harness.WantText(t, m.Do(0, "rotate", "key", "--as", id).Stderr, `Then run "parley backup -o FILE"`)
+				harness.WantText(t, m.Do(0, "rotate", "key", "--as", id).Stderr, "parley backup -o FILE --data ")
 			}
 			awaitVoters(m.Cluster)
 			for _, id := range fourCapitals {

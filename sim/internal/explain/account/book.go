@@ -139,6 +139,9 @@ func (b *Book) IsDecided(plan string) bool { return b.votes[plan] != nil && b.vo
 // IsExpelled reports whether a capital is expelled now.
 func (b *Book) IsExpelled(capital string) bool { return b.away[capital] == Expelled }
 
+// IsAway reports whether a capital has left the talks, or is expelled.
+func (b *Book) IsAway(capital string) bool { return b.away[capital] != "" }
+
 // ProcedureOf returns the procedure with this name, with the voters of a plan's last proposal.
 func (b *Book) ProcedureOf(plan, name string) *terms.Procedure {
 	if v := b.votes[plan]; v != nil && v.voting != nil {

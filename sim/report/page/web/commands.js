@@ -17,7 +17,7 @@ const KEPT = 100; // commands
 const MOST_WAITING = 3; // a browser opens six connections to a server, and the stream and the repairs need some
 const REPAIRS = ["heal", "restart"];
 const TOO_MANY = `${MOST_WAITING} commands are still running. Wait for one to end, or heal or restart a node.`;
-const LOST = 'The result is unknown, because the connection ended. To see the recorded moves, run "parley record".';
+const LOST = "The result is unknown, because the connection ended. To see the recorded moves, run:";
 
 /**
  * commandLine shows a command so that it can be copied, and so that it wraps before a flag.
@@ -46,8 +46,10 @@ export class Commands {
   /**
    * @param {Entry[]} earlier those from before the page was loaded again
    * @param {() => void} onchange a command has started or ended
+   * @param {string} record the command that lists the recorded moves
    */
-  constructor(earlier, onchange) {
+  constructor(earlier, onchange, record) {
+    this.lost = `${LOST}\n  ${record}`;
     this.onchange = onchange;
     /** @type {Map<Entry, HTMLDetailsElement>} the oldest first */
     this.items = new Map();
@@ -55,7 +57,7 @@ export class Commands {
     this.running = new Set();
     this.hint = h("p.sub", {}, "Each click runs a command. It appears here, with its output.");
     this.el = h("div.commands", { role: "log", "aria-label": "Commands", tabindex: 0 }, this.hint);
-    for (const entry of earlier) this.add(entry.isOver ? entry : { ...entry, output: LOST, isOver: true });
+    for (const entry of earlier) this.add(entry.isOver ? entry : { ...entry, output: this.lost, isOver: true });
   }
 
   get entries() {
@@ -78,7 +80,7 @@ export class Commands {
     this.add(entry);
     this.running.add(key);
     this.onchange();
-    const result = await this.send(command, entry).catch(() => ({ output: LOST }));
+    const result = await this.send(command, entry).catch(() => ({ output: this.lost }));
     this.draw(Object.assign(entry, result, { isOver: true }));
     this.running.delete(key);
     this.onchange();
@@ -95,7 +97,7 @@ export class Commands {
     const headers = { "Content-Type": "application/json" };
     const response = await fetch("command", { method: "POST", headers, body: JSON.stringify(command) });
     if (!response.ok) return { output: await response.text() };
-    let result = { output: LOST };
+    let result = { output: this.lost };
     for await (const { progress, answer, error } of messagesOf(response)) {
       if (progress) this.draw(Object.assign(entry, { line: progress }));
       else result = answer ?? { output: error };

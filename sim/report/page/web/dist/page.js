@@ -7411,7 +7411,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   var MOST_WAITING = 3;
   var REPAIRS = ["heal", "restart"];
   var TOO_MANY = `${MOST_WAITING} commands are still running. Wait for one to end, or heal or restart a node.`;
-  var LOST2 = 'The result is unknown, because the connection ended. To see the recorded moves, run "parley record".';
+  var LOST2 = "The result is unknown, because the connection ended. To see the recorded moves, run:";
   function commandLine(line2) {
     const spec = (part) => /^--data[ =]/.test(part) ? "span.data-flag" : "span";
     const parts = line2.split(/ (?=--)/).map((part) => h(spec(part), { dir: "ltr" }, part));
@@ -7428,14 +7428,17 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     /**
      * @param {Entry[]} earlier those from before the page was loaded again
      * @param {() => void} onchange a command has started or ended
+     * @param {string} record the command that lists the recorded moves
      */
-    constructor(earlier, onchange) {
+    constructor(earlier, onchange, record) {
+      this.lost = `${LOST2}
+  ${record}`;
       this.onchange = onchange;
       this.items = /* @__PURE__ */ new Map();
       this.running = /* @__PURE__ */ new Set();
       this.hint = h("p.sub", {}, "Each click runs a command. It appears here, with its output.");
       this.el = h("div.commands", { role: "log", "aria-label": "Commands", tabindex: 0 }, this.hint);
-      for (const entry of earlier) this.add(entry.isOver ? entry : { ...entry, output: LOST2, isOver: true });
+      for (const entry of earlier) this.add(entry.isOver ? entry : { ...entry, output: this.lost, isOver: true });
     }
     get entries() {
       return [...this.items.keys()];
@@ -7455,7 +7458,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.add(entry);
       this.running.add(key);
       this.onchange();
-      const result = await this.send(command, entry).catch(() => ({ output: LOST2 }));
+      const result = await this.send(command, entry).catch(() => ({ output: this.lost }));
       this.draw(Object.assign(entry, result, { isOver: true }));
       this.running.delete(key);
       this.onchange();
@@ -7471,7 +7474,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const headers = { "Content-Type": "application/json" };
       const response = await fetch("command", { method: "POST", headers, body: JSON.stringify(command) });
       if (!response.ok) return { output: await response.text() };
-      let result = { output: LOST2 };
+      let result = { output: this.lost };
       for await (const { progress, answer, error } of messagesOf(response)) {
         if (progress) this.draw(Object.assign(entry, { line: progress }));
         else result = answer ?? { output: error };
@@ -7753,9 +7756,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     /**
      * @param {RunView} view
      * @param {Presence} presence
-     * @param {string} again the command that prints a new link
+     * @param {{again: string, record: string}} advice the commands that print a new link, and the recorded moves
      */
-    constructor(view2, presence2, again) {
+    constructor(view2, presence2, { again, record }) {
       const saved = load();
       this.view = view2;
       this.presence = presence2;
@@ -7767,7 +7770,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.isLoading = true;
       this.choices = saved.choices ?? { plans: [], values: {} };
       this.move = saved.draft && this.formOf(saved.draft);
-      this.commands = new Commands(saved.entries ?? [], () => this.show());
+      this.commands = new Commands(saved.entries ?? [], () => this.show(), record);
       this.body = h("div");
       this.message = h("p.why-not", { role: "status" });
       this.form = h("div.step-form", { role: "group", "aria-label": "Moves and faults" }, this.body, this.message);
@@ -8250,7 +8253,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     const trouble = view.columns[0].notice;
     if (trouble) bar.append(trouble.el);
     bar.append(presence.el);
-    if (hasPanel) new Panel(view, presence, film.controls.again).attach();
+    if (hasPanel) new Panel(view, presence, film.controls).attach();
     presence.show();
   }
   view.open(location.hash.slice(1) || film.at || "");
