@@ -289,7 +289,7 @@ func TestWithoutKeys(t *testing.T) {
 			t.Errorf("without the keys of %q: got %q, want %q", lost, got, want)
 		}
 	}
-	check("expel a with", "a")
+	check("expel a, and admit", "a")
 	check("cannot make moves again", "a", "b")
 	charter.Capitals[0].Role = terms.Observer
 	check("expel b, then a", "a", "b")

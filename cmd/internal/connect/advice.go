@@ -153,7 +153,7 @@ func (s *Session) nextStep(down []string) string {
 	case stopped:
 		return "The cluster is stopped. To start it, run " + s.startCommand("up")
 	case nodesFrozen:
-		return strings.Join(console.NamesOf(d.capitals, s.frozenAdvice), ". ")
+		return s.frozenAdvice(d.capitals)
 	case minorityMissing:
 		return fmt.Sprintf("Directories missing from %s: %s. Copy them back, and run %s", s.Folder, names, s.startCommand("restart"))
 	case quorumMissing:
@@ -169,9 +169,14 @@ func (s *Session) nextStep(down []string) string {
 	return step
 }
 
-func (s *Session) frozenAdvice(id string) string {
-	return fmt.Sprintf(`Node %s is running but not responding. If this persists, run %s, then %s`,
-		id, advice.Quoted(console.KillCommand(PIDOf(s.Configs, id))), s.startCommand("restart"))
+func (s *Session) frozenAdvice(ids []string) string {
+	who := "Node " + ids[0] + " is"
+	if len(ids) > 1 {
+		who = "Nodes " + console.And(ids) + " are"
+	}
+	kills := console.NamesOf(ids, func(id string) string { return advice.Quoted(console.KillCommand(PIDOf(s.Configs, id))) })
+	return fmt.Sprintf("%s running but not responding. If this persists, run %s, then %s",
+		who, strings.Join(kills, " and "), s.startCommand("restart"))
 }
 
 // startCommand quotes the command "up" or "restart" for this cluster, or the command that works in its place.

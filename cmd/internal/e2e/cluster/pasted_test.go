@@ -256,6 +256,17 @@ func TestAdviceFitsTheState(t *testing.T) {
 	want(p.enter("say", "hello", "--as", "north,south,isle"), "restart")
 }
 
+func TestAnExpelledCapitalIsNotToldToKillNodes(t *testing.T) {
+	t.Parallel()
+	skipVariant(t)
+	m := harness.UpDetached(t, "north", "south", "isle")
+	m.Want(0, "expel south --as north,isle")
+	m.Want(0, "crash south")
+	if _, output := m.Try("admit", "rome", "--as", "south", "--wait", "5s"); strings.Contains(output, "kill") {
+		t.Errorf("healthy nodes are called frozen: %s", output)
+	}
+}
+
 func TestRecordedAdmissionIsNotRetried(t *testing.T) {
 	t.Parallel()
 	skipVariant(t)
