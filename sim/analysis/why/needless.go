@@ -24,14 +24,16 @@ func (x *changeSearch) withoutMisleading(found []*trial) []*trial {
 			x.misleading++
 			return true
 		}
-		return len(t.changes) == 2 && slices.ContainsFunc(t.changes, x.succeedsAlone)
+		return t.stalled || len(t.changes) == 2 && slices.ContainsFunc(t.changes, x.succeedsAlone)
 	})
 }
 
+// succeedsAlone asks the present goal, since the single changes can have been played for another one: see addOtherLists.
 func (x *changeSearch) succeedsAlone(c *Change) bool {
 	return slices.ContainsFunc(x.singles, func(t *trial) bool {
 		alone := t.changes[0]
-		return t.succeeds() && alone.target == c.target && alone.variant == c.variant && alone.extent == c.extent
+		succeeds := t.view != nil && !t.unlinked && x.goal.reached(t.view)
+		return succeeds && alone.target == c.target && alone.variant == c.variant && alone.extent == c.extent
 	})
 }
 

@@ -25,12 +25,19 @@ func (x *changeSearch) findAnswers(flips []*trial) []*trial {
 	return []*trial{x.withoutNeedless(t)}
 }
 
-// withoutNeedless leaves out the changes that a trial does not need to reach the goal.
+// withoutNeedless leaves out the changes that a trial does not need to reach the goal. A change can be needed
+// only to make up for another one, so the search is repeated until all that remain are needed.
 func (x *changeSearch) withoutNeedless(all *trial) *trial {
-	for i := len(all.changes) - 1; i >= 0 && len(all.changes) > 1; i-- {
+	needed := 0 // how many changes in a row could not be left out
+	for i := len(all.changes) - 1; needed < len(all.changes) && len(all.changes) > 1; i-- {
+		if i < 0 {
+			i = len(all.changes) - 1
+		}
 		fewer := &trial{changes: slices.Delete(slices.Clone(all.changes), i, i+1)}
-		if x.play(fewer); fewer.succeeds() {
-			all = fewer
+		x.play(fewer)
+		needed++
+		if fewer.succeeds() {
+			all, needed = fewer, 0
 		}
 	}
 	return all
