@@ -93,7 +93,7 @@ type Tie string
 // The ties.
 const (
 	NeverBound Tie = "never-bound"
-	BoundOnce  Tie = "bound-once" // it has quit, given notice or been excluded; a notice that ends later is a mere delay
+	BoundOnce  Tie = "bound-once" // it has quit, given notice or been excluded, and that takes effect before the agreement ends
 	Bound      Tie = "bound"      // until the end of the agreement or the run
 )
 
@@ -114,7 +114,9 @@ func OtherTies(with, without *terms.PlanView) (all []TieChange) {
 		capitals = append(capitals, e.Capital)
 	}
 	for _, id := range capitals {
-		if c := (TieChange{id, tieOf(a, id), tieOf(b, id)}); c.With != c.Without && !slices.Contains(all, c) {
+		c := TieChange{id, tieOf(a, id), tieOf(b, id)}
+		leavesBoth := exitOf(a, id) != nil && exitOf(b, id) != nil // a notice that ends later is a mere delay
+		if c.With != c.Without && !leavesBoth && !slices.Contains(all, c) {
 			all = append(all, c)
 		}
 	}
@@ -122,16 +124,25 @@ func OtherTies(with, without *terms.PlanView) (all []TieChange) {
 }
 
 func tieOf(a *terms.Agreement, capital string) Tie {
-	isOwn := func(e terms.Exit) bool { return e.Capital == capital }
+	exit := exitOf(a, capital)
+	hasEnded := a.Status == terms.Expired || a.Status == terms.Collapsed
 	switch {
-	case slices.ContainsFunc(a.Leaving, isOwn):
-		return BoundOnce
-	case slices.Contains(a.Bound, capital):
+	case exit == nil && !slices.Contains(a.Bound, capital):
+		return NeverBound
+	case exit == nil, hasEnded && exit.At >= a.Until: // such as the exit that ends the agreement for all
 		return Bound
-	case slices.ContainsFunc(a.Out, isOwn):
-		return BoundOnce
 	}
-	return NeverBound
+	return BoundOnce
+}
+
+// exitOf returns how a capital has left an agreement or will leave it, or nil.
+func exitOf(a *terms.Agreement, capital string) *terms.Exit {
+	for _, e := range slices.Concat(a.Leaving, a.Out) {
+		if e.Capital == capital {
+			return &e
+		}
+	}
+	return nil
 }
 
 // otherOutcome reports whether a plan has another [Outcome] with faults than without them. An agreement that

@@ -1,6 +1,8 @@
 package account_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -87,6 +89,28 @@ func TestCompare(t *testing.T) {
 	} {
 		if got := account.Compare(c.with, c.without); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestAnExitAtTheEndOfAnAgreementIsNoOtherTie(t *testing.T) {
+	ended := func(stays string, leaving, out []terms.Exit) *terms.PlanView {
+		a := &terms.Agreement{Status: terms.Collapsed, Since: 1, Until: 9, Bound: strings.Fields(stays), Leaving: leaving, Out: out}
+		return &terms.PlanView{Agreement: a}
+	}
+	exit := func(who string, at terms.Instant) []terms.Exit { return []terms.Exit{{Capital: who, At: at}} }
+	for name, c := range map[string]struct {
+		with, without *terms.PlanView
+		want          string
+	}{
+		"another capital ends it":  {ended("north", nil, exit("south", 9)), ended("south", nil, exit("north", 9)), "[]"},
+		"a notice outlasts it":     {ended("north south", exit("south", 12), nil), ended("north south", nil, nil), "[]"},
+		"a delayed notice does":    {ended("north south", exit("south", 12), nil), ended("north", nil, exit("south", 8)), "[]"},
+		"a capital quits earlier":  {ended("north", nil, exit("south", 8)), ended("north south", nil, nil), "[{south bound-once bound}]"},
+		"it joins, and so ends it": {ended("north", nil, exit("south", 9)), ended("north", nil, nil), "[{south bound never-bound}]"},
+	} {
+		if got := fmt.Sprint(account.OtherTies(c.with, c.without)); got != c.want {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}
 	}
 }
