@@ -1,7 +1,9 @@
 package report_test
 
 import (
+	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -111,5 +113,37 @@ script: [{at: day 1, isolate: ann, settle: false}]
 expect: [{leader: ann}]`)
 	if got := text(t, run, wideRows); !strings.Contains(got, "there is no Raft leader that reaches a quorum") {
 		t.Error(got)
+	}
+}
+
+func TestAnEntryBesideASnapshotIsNeitherCommittedNorOverwritten(t *testing.T) {
+	file, err := os.ReadFile("../../scenarios/lessons/13-the-snapshot-that-never-ends/start/loop.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := parse(t, regexp.MustCompile(`trailing_logs: \d+`).ReplaceAllString(string(file), "trailing_logs: 3"))
+	var events []sim.Event
+	r, err := sim.Play(t.Context(), s, sim.Options{Watch: func(e sim.Event) { events = append(events, e) }})
+	if err != nil {
+		t.Fatal(err)
+	}
+	leftOver := 0
+	for _, n := range report.LogViewAt(r, events, r.EndedAt).Nodes {
+		for _, e := range n.Entries {
+			isRecorded := func(x terms.Entry) bool { return x.Index == e.Index && x.RaftTerm == e.RaftTerm }
+			if len(e.Moves) == 0 || e.Index > n.SnapshotIndex || slices.ContainsFunc(r.Record, isRecorded) {
+				continue
+			}
+			leftOver++
+			isOverwritten := slices.ContainsFunc(r.Timeline, func(it sim.Item) bool {
+				return it.Kind == sim.ItemOverwritten && it.Entry.Index == e.Index && slices.Contains(it.Entry.Nodes, n.Capital)
+			})
+			if e.Committed || isOverwritten {
+				t.Errorf("%s still has entry %d of term %d: committed %t, overwritten %t", n.Capital, e.Index, e.RaftTerm, e.Committed, isOverwritten)
+			}
+		}
+	}
+	if leftOver == 0 {
+		t.Error("no node has an unrecorded entry below its snapshot")
 	}
 }

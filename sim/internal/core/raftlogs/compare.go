@@ -54,11 +54,17 @@ func entriesFrom(l *node.Log, index uint64) []node.LogEntry {
 	return l.Entries[sort.Search(len(l.Entries), func(i int) bool { return l.Entries[i].Index >= index }):]
 }
 
+// isPending reports whether the entry at a place in a log is neither known to be committed, nor left over below a snapshot.
+func isPending(l *node.Log, place int) bool {
+	e := &l.Entries[place]
+	return !e.Committed && e.Index > l.SnapshotIndex
+}
+
 // Uncommitted counts the capitals' moves in those entries of a log that nobody knows to be committed.
 // A move counts once, because timing decides how often its node sends it.
 func (k Known) Uncommitted(log *node.Log) int {
 	moves := map[node.LogMove]bool{}
-	for i := len(log.Entries) - 1; i >= 0 && !log.Entries[i].Committed; i-- {
+	for i := len(log.Entries) - 1; i >= 0 && isPending(log, i); i-- {
 		for _, m := range log.Entries[i].Moves {
 			if !m.Verb.HasNoCapital() && !k.IsCommitted(&log.Entries[i]) {
 				moves[m] = true
@@ -96,7 +102,7 @@ func (k Known) Compare(logs []node.Log) (c Comparison, isCertain bool) {
 				break
 			}
 		}
-		for j := len(l.Entries) - 1; j >= 0 && !l.Entries[j].Committed; j-- {
+		for j := len(l.Entries) - 1; j >= 0 && isPending(l, j); j-- {
 			e := &l.Entries[j]
 			isHidden := e.Index <= compacted && !k.IsCommitted(e)
 			isCertain = isCertain && !isHidden

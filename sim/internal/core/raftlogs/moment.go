@@ -23,6 +23,7 @@ type Node struct {
 	before          struct{ applied, commit uint64 } // when it went down
 	snapshot        uint64
 	log             map[uint64]uint64 // the Raft term of each entry, by index
+	unconfirmed     map[uint64]bool   // the indexes of the entries that a leader's snapshot covers, and may contradict
 	lastRead        *node.Log         // see sharedLog; nil if the log has changed since, other than by growing
 	ledWhenCutOff   bool
 }
@@ -61,6 +62,8 @@ type Moment struct {
 	record   []terms.Entry
 	contents map[[2]uint64]node.LogEntry // by index and Raft term
 
+	snapshotTerms map[uint64]uint64 // the Raft term of the last entry of each snapshot, by index
+
 	capitals    []string // in the charter's order
 	uncommitted []*uncommitted
 }
@@ -68,8 +71,9 @@ type Moment struct {
 // Start returns the moment before the first event of a run.
 func Start(charter *terms.Charter, record []terms.Entry) *Moment {
 	m := &Moment{At: charter.Start, Nodes: map[string]*Node{}, record: record, contents: map[[2]uint64]node.LogEntry{}}
+	m.snapshotTerms = map[uint64]uint64{}
 	for i := range charter.Capitals {
-		m.Nodes[charter.Capitals[i].ID] = &Node{log: map[uint64]uint64{}}
+		m.Nodes[charter.Capitals[i].ID] = &Node{log: map[uint64]uint64{}, unconfirmed: map[uint64]bool{}}
 		m.capitals = append(m.capitals, charter.Capitals[i].ID)
 	}
 	return m
@@ -108,6 +112,7 @@ func (m *Moment) Store(n *Node, first, last, raftTerm uint64) {
 	}
 	for i := first; i <= last && m.contents[[2]uint64{i, raftTerm}].Index > 0; i++ {
 		n.log[i] = raftTerm
+		delete(n.unconfirmed, i)
 	}
 	m.noteHolder(n)
 }
@@ -132,8 +137,19 @@ func (n *Node) Advance(raftTerm, commit uint64) {
 	n.RaftTerm, n.commit = raftTerm, max(n.commit, commit)
 }
 
-// SetSnapshot notes the last index of the node's latest snapshot.
-func (n *Node) SetSnapshot(index uint64) { n.snapshot, n.lastRead = index, nil }
+// SetSnapshot notes the last index of a node's latest snapshot. A snapshot from a leader shows that the node's
+// own entries are committed only if they lead up to it.
+func (m *Moment) SetSnapshot(n *Node, index uint64) {
+	if _, isKnown := m.snapshotTerms[index]; !isKnown { // the first node with this snapshot has taken it from its own log
+		m.snapshotTerms[index] = n.log[index]
+	}
+	if n.log[index] != m.snapshotTerms[index] {
+		for i := n.commitIndex() + 1; i <= index; i++ {
+			n.unconfirmed[i] = true
+		}
+	}
+	n.snapshot, n.lastRead = index, nil
+}
 
 // commitIndex returns the last index that the node knows to be committed, or knew when it went down.
 func (n *Node) commitIndex() uint64 {
@@ -163,14 +179,14 @@ func (m *Moment) Log(capital string) node.Log {
 		if isLeftOver := index < n.snapshot && n.log[n.snapshot] == 0; isLeftOver {
 			continue
 		}
-		m.appendEntry(&log, index, n.log[index])
+		m.appendEntry(&log, n, index)
 	}
 	return log
 }
 
-func (m *Moment) appendEntry(log *node.Log, index, raftTerm uint64) {
-	entry := m.contents[[2]uint64{index, raftTerm}]
-	entry.Committed = index <= log.CommitIndex
+func (m *Moment) appendEntry(log *node.Log, n *Node, index uint64) {
+	entry := m.contents[[2]uint64{index, n.log[index]}]
+	entry.Committed = index <= log.CommitIndex && !n.unconfirmed[index]
 	log.Entries, log.LastIndex = append(log.Entries, entry), max(log.LastIndex, index)
 }
 
@@ -184,7 +200,7 @@ func (m *Moment) sharedLog(capital string) node.Log {
 	}
 	n.lastRead, log.CommitIndex = log, commit
 	for index := log.LastIndex + 1; n.log[index] != 0; index++ {
-		m.appendEntry(log, index, n.log[index])
+		m.appendEntry(log, n, index)
 	}
 	shared := *log
 	shared.Entries = slices.Clip(shared.Entries)

@@ -28,7 +28,7 @@ func TestAStateKeepsTheLogOfItsMoment(t *testing.T) {
 			case 0:
 				n.Delete(index, next)
 			case 1:
-				n.SetSnapshot(index)
+				m.SetSnapshot(n, index)
 			case 2:
 				n.Stop()
 			case 3:

@@ -43,8 +43,10 @@ func (m *Moment) noteHolder(n *Node) {
 	}
 }
 
-// isIn is false for an entry that is left over below a snapshot.
-func (u *uncommitted) isIn(n *Node) bool { return n.log[u.index] == u.raftTerm && n.snapshot < u.index }
+func (u *uncommitted) isStoredOn(n *Node) bool { return n.log[u.index] == u.raftTerm }
+
+// isIn is false for an entry that is left over below a snapshot, since no leader can commit it any more.
+func (u *uncommitted) isIn(n *Node) bool { return u.isStoredOn(n) && n.snapshot < u.index }
 
 // Commit notes that a node's log is committed up to an index.
 func (m *Moment) Commit(n *Node, index uint64) {
@@ -74,7 +76,7 @@ func (m *Moment) TakeStored() (all []Copies) {
 // TakeOverwritten returns the uncommitted moves that nodes have given up for a leader's log since the last call.
 func (m *Moment) TakeOverwritten() (all []Copies) {
 	for _, u := range m.uncommitted {
-		c := m.copiesOf(u, func(n *Node) bool { return u.holders[n] && !u.isIn(n) })
+		c := m.copiesOf(u, func(n *Node) bool { return u.holders[n] && !u.isStoredOn(n) })
 		for _, id := range c.Nodes {
 			delete(u.holders, m.Nodes[id])
 		}
