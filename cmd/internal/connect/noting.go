@@ -114,7 +114,7 @@ func NoteRefused(ctx context.Context, e *console.Env, s *Session, m terms.Move, 
 	addNote(e, s.Config, n)
 }
 
-// lostMoves returns, by plan, the answers and offers that a failure has kept from the record, unless a later
+// lostMoves returns, by plan, the timely answers and offers that a failure has kept from the record, unless a later
 // answer or text has replaced them.
 func (s *Session) lostMoves(ctx context.Context, plans []terms.PlanView) map[string][]*terms.Move {
 	var all []notes.Note
@@ -139,6 +139,7 @@ func (s *Session) lostMoves(ctx context.Context, plans []terms.PlanView) map[str
 		isOwnVote := func(m *terms.Move) bool { return m.Capital == n.Move.Capital && m.IsAnswer() }
 		switch {
 		case !isOnPlans(n) || n.Length > uint64(len(entries)):
+		case cameTooLate(&n, entries):
 		case n.IsRepeat: // the capital's last word is the vote that counts
 			lost[n.Move.Plan] = slices.DeleteFunc(lost[n.Move.Plan], isOwnVote)
 		case !slices.ContainsFunc(entries[n.Length:], outdates):
@@ -146,6 +147,30 @@ func (s *Session) lostMoves(ctx context.Context, plans []terms.PlanView) map[str
 		}
 	}
 	return lost
+}
+
+// cameTooLate reports whether the vote on a plan was over when a lost move was tried, so that no fault kept the move
+// from counting. A proposal can still open a new vote, and a consent can still join an agreement that lasts.
+func cameTooLate(n *notes.Note, record []terms.Entry) bool {
+	isLate := false
+	for i := range record {
+		x := &record[i]
+		cameBefore := uint64(i) < n.Length
+		for _, e := range x.Result.Events {
+			if e.Plan != n.Move.Plan || !cameBefore && e.Time >= n.Time { // a deadline can be recorded long after it has passed
+				continue
+			}
+			switch e.Kind {
+			case terms.EventDecided:
+				isLate = e.Detail != string(terms.Adopted) || n.Move.Verb != terms.VerbConsent
+			case terms.EventExpired, terms.EventCollapsed:
+				isLate = true
+			case terms.EventStageOpened:
+				isLate = false
+			}
+		}
+	}
+	return isLate && n.Move.Verb != terms.VerbPropose
 }
 
 // replaces reports whether a later entry makes a lost move moot. A new text does not do that to a veto, which
