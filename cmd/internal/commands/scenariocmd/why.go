@@ -32,10 +32,11 @@ FILE is a scenario file, a built-in scenario's id, or - for standard input.
 
 Without --plan, Parley explains the first of these groups that is not empty:
   1. the plans whose expectations failed
-  2. the proposed plans that have failed, ended or are still undecided
+  2. the plans that were never committed, then the proposed plans that have
+     failed, ended or are still undecided
   3. the plans that are in force, or only wait for their start date
 With --json, it explains every plan that is not in group 3 or, if there is
-none, all plans.
+none, all plans. It always explains a plan whose outcome a fault changed.
 
 Parley checks each listed change by running the scenario with it. It tries
 single changes, and pairs in which neither change is enough alone.
