@@ -113,7 +113,7 @@ func (p *Linter) whyNoReplacement(s *model.Step) string {
 		case own.Name != other.Name && len(own.Binds)+len(other.Binds) > 0:
 			return plan.ID + " cannot replace " + id + `, because one of their procedures has "binds"; ` +
 				"give both plans the same procedure"
-		case s.At != nil && s.At.Max < p.proposed[id]:
+		case p.precedesProposal(s, id):
 			return plan.ID + " replaces " + id + ", which must be adopted first; propose " + plan.ID + " later"
 		}
 	}

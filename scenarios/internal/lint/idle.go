@@ -44,7 +44,7 @@ func (p *Linter) lintWeights(capitals syntax.Value) {
 
 // lintConditionalConsents warns of a yes to one text on the condition that it is another.
 func (p *Linter) lintConditionalConsents(steps []syntax.Value) {
-	if p.hasProgram() || p.Scenario.Bargains() { // they write texts that the file does not have
+	if p.hasOtherAuthors {
 		return
 	}
 	for i := range p.Scenario.Script {

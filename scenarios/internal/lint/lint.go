@@ -27,12 +27,15 @@ type Linter struct {
 
 	settings map[string][]terms.Setting // by the id of a plan: what it sets, in its draft or by an amendment
 	proposed map[string]terms.Duration  // by the id of a plan: how long after the start the script can first propose it
+
+	hasOtherAuthors bool // bargainers or programs can write texts that the file does not have
 }
 
 // Lint adds warnings about what is allowed, but is probably a mistake. The file must have no
 // errors. Other warnings are added where a value is read: see [syntax.Reader.Warn].
 func (p *Linter) Lint(f syntax.Value) {
 	p.settings, p.proposed = map[string][]terms.Setting{}, map[string]terms.Duration{}
+	p.hasOtherAuthors = p.hasProgram() || p.Scenario.Bargains()
 	for i := range p.Scenario.Plans {
 		p.settings[p.Scenario.Plans[i].ID] = slices.Clip(p.Scenario.Plans[i].Draft.Terms)
 	}

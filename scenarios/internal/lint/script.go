@@ -28,8 +28,8 @@ func (p *Linter) lintScript(values []syntax.Value) {
 			continue
 		}
 		at := values[i]
-		if first := p.proposed[s.Move.Plan]; s.At != nil && s.At.Max < first {
-			p.Warn(at, "this step runs before %q is proposed (%s after the start, at the earliest)", s.Move.Plan, first)
+		if plan := s.Move.Plan; p.precedesProposal(s, plan) {
+			p.Warn(at, "this step runs before %q is proposed (%s after the start, at the earliest)", plan, p.proposed[plan])
 			continue
 		}
 		if by, ok := at.Get("by"); ok {
@@ -39,16 +39,52 @@ func (p *Linter) lintScript(values []syntax.Value) {
 		if s.Others != nil {
 			by = by[:1]
 		}
-		if why := cmp.Or(p.refusal(s.Move, by), p.whyNoDelay(s), p.whyNoReplacement(s)); why != "" {
+		why := cmp.Or(p.refusal(s.Move, by), p.whyNoDelay(s), p.whyNoReplacement(s))
+		switch {
+		case why == "":
+		case p.canVetoExtension(s.Move, by):
+			p.Warn(at, "a veto in this step can count only as a no to an extension: %s", why)
+		default:
 			p.Warn(at, "a move in this step will be refused: %s", why)
 		}
 	}
 }
 
+// precedesProposal reports whether a step certainly runs before a plan is proposed. With "when", the time of a
+// step is only its earliest, and a program can propose without a step.
+func (p *Linter) precedesProposal(s *model.Step, plan string) bool {
+	return s.When == nil && s.At != nil && s.At.Max < p.proposed[plan] && !p.hasProgram()
+}
+
+// canVetoExtension reports whether a move is a veto that each of these capitals can cast once the plan is adopted.
+// The vote on extending an agreement takes a veto as a plain no, also from a capital that has no veto.
+func (p *Linter) canVetoExtension(m *terms.Move, by []string) bool {
+	plan := p.Scenario.Plan(m.Plan)
+	if m.Verb != terms.VerbVeto || plan == nil || len(plan.Draft.Lifetimes()) == 0 || plan.Draft.ExtendedBy != nil {
+		return false
+	}
+	asked := p.askedCapitals(plan)
+	return syntax.Every(by, func(id string) bool { return slices.Contains(asked, id) })
+}
+
+// possibleSettings returns a setting for each term that a version of a plan can have. Bargainers and programs can add any term.
+func (p *Linter) possibleSettings(plan *model.Plan) []terms.Setting {
+	if !p.hasOtherAuthors {
+		return p.settings[plan.ID]
+	}
+	p.AddWork(plan.Pos, len(p.Scenario.Charter.Terms))
+	var all []terms.Setting
+	for i := range p.Scenario.Charter.Terms {
+		all = append(all, terms.Setting{Term: p.Scenario.Charter.Terms[i].ID})
+	}
+	return all
+}
+
 // refusal returns why the move of at least one of these capitals will certainly be refused, or ""
 // if that is not certain.
 func (p *Linter) refusal(m *terms.Move, by []string) string {
-	if m.Incident != "" && m.Verb != terms.VerbReport && !slices.Contains(p.Incidents, m.Incident) {
+	answersAccusation := m.Incident != "" && m.Verb != terms.VerbReport
+	if answersAccusation && !slices.Contains(p.Incidents, m.Incident) && !p.hasProgram() {
 		return "no accusation matches " + message.Quote(m.Incident)
 	}
 	plan, allowed := p.Scenario.Plan(m.Plan), p.Everyone()
@@ -57,7 +93,7 @@ func (p *Linter) refusal(m *terms.Move, by []string) string {
 		if m.Verb == terms.VerbDenounce && len(proc.Binds) > 0 {
 			return plan.ID + ` cannot be denounced, because its procedure makes it mandatory with "binds"`
 		}
-		if i := slices.IndexFunc(m.Drop, func(term string) bool { return !SetsTerm(p.settings[plan.ID], term) }); i >= 0 {
+		if i := slices.IndexFunc(m.Drop, func(term string) bool { return !SetsTerm(p.possibleSettings(plan), term) }); i >= 0 {
 			return plan.ID + " never sets " + m.Drop[i] + ", so this term cannot be dropped"
 		}
 		allowed = p.allowedCapitals(m, plan, proc)
@@ -125,6 +161,8 @@ func (p *Linter) allowedCapitals(m *terms.Move, plan *model.Plan, proc *terms.Pr
 		return slices.Concat(p.askedCapitals(plan), extenders.Members)
 	case m.Verb == terms.VerbVeto:
 		return slices.Concat(p.vetoHolders(plan), extenders.Members)
+	case m.Verb == terms.VerbLift:
+		return slices.Concat(p.Everyone(), extenders.Members) // an observer can have a vote on extensions
 	}
 	if named := namedFor(m.Verb, proc, extenders); len(named) > 0 {
 		return named
@@ -155,7 +193,7 @@ func namedFor(verb terms.Verb, proc *terms.Procedure, extenders *terms.Body) []s
 // askedCapitals lists the capitals that are asked about a plan: the members of its stages, and
 // those that must consent because a term is reserved to them.
 func (p *Linter) askedCapitals(plan *model.Plan) []string {
-	all := slices.Clone(p.Scenario.Charter.Reserved(p.settings[plan.ID]))
+	all := slices.Clone(p.Scenario.Charter.Reserved(p.possibleSettings(plan)))
 	for _, s := range p.Scenario.Charter.Procedure(plan.Draft.Procedure).Stages {
 		p.AddWork(plan.Pos, len(s.Members))
 		all = append(all, s.Members...)
@@ -169,7 +207,7 @@ func (p *Linter) askedCapitals(plan *model.Plan) []string {
 func (p *Linter) vetoHolders(plan *model.Plan) (all []string) {
 	proc := p.Scenario.Charter.Procedure(plan.Draft.Procedure)
 	for i := range proc.Stages {
-		ballot, err := p.Scenario.Charter.StageBallot(proc, i, p.settings[plan.ID])
+		ballot, err := p.Scenario.Charter.StageBallot(proc, i, p.possibleSettings(plan))
 		if err != nil {
 			return p.askedCapitals(plan)
 		}

@@ -13,7 +13,7 @@ import (
 // is the stage as the file has it.
 func (p *Linter) lintStage(proc *terms.Procedure, i int, v syntax.Value) {
 	s := &proc.Stages[i]
-	if x := v.At("window"); s.Window.Nominal() > p.Scenario.Longest() && !p.expectsOpenAtHorizon(proc) {
+	if x := v.At("window"); s.Window.Nominal() > p.Scenario.Longest() && !p.checksPlanAtHorizon() {
 		p.Warn(x, "the window is longer than the run's horizon (%s); use a shorter window or a longer horizon",
 			p.Scenario.Longest())
 	}
@@ -69,11 +69,10 @@ func (p *Linter) lateVetoers(proc *terms.Procedure, i int, vetoers []string) []s
 	})
 }
 
-// expectsOpenAtHorizon reports whether the file says with "at" that a vote under a procedure outlasts the run.
-func (p *Linter) expectsOpenAtHorizon(proc *terms.Procedure) bool {
+// checksPlanAtHorizon reports whether the file says with "at" how a plan stands when the run ends. Its author has
+// then chosen that end, whatever the windows are.
+func (p *Linter) checksPlanAtHorizon() bool {
 	return slices.ContainsFunc(p.expectedLeaves(), func(e model.Expectation) bool {
-		plan := p.Scenario.Plan(e.Plan)
-		staysOpen := e.Outcome == terms.Open && !e.Not && e.At != nil && e.At.Min >= p.Scenario.Longest()
-		return staysOpen && plan != nil && plan.Draft.Procedure == proc.Name
+		return e.Outcome != "" && !e.Not && e.At != nil && e.At.Min >= p.Scenario.Longest()
 	})
 }

@@ -34,13 +34,39 @@ func (p *Linter) lintWaitForVetoed(step *model.Step, v syntax.Value) {
 	}
 	tests := append(outcomeTests(step.Trigger.Leaves()), *step.When)
 	for _, plan := range TestedOnlyForVetoed(tests...) {
-		if m := step.Move; m != nil && m.Verb == terms.VerbAmend && m.Plan == plan {
+		amends := step.Move != nil && step.Move.Verb == terms.VerbAmend && step.Move.Plan == plan
+		if amends && awaitsVetoed(step, plan) && !p.canReopen(plan) {
 			p.Warn(v.At("when"), `this amendment comes too late: %s is not "vetoed" until its vote has closed. `+
 				"To amend as soon as a veto is cast, use when: {recorded: veto, plan: %s}", plan, spelling.WriteText(plan))
 			continue
 		}
 		p.lintVetoTest(plan, v.At("when"))
 	}
+}
+
+// awaitsVetoed reports whether a step can run only after a plan has ended as vetoed.
+func awaitsVetoed(step *model.Step, plan string) bool {
+	var inCondition func(terms.Condition) bool
+	inCondition = func(c terms.Condition) bool {
+		return !c.Not && (c.Plan == plan && c.Is == string(terms.Vetoed) || slices.ContainsFunc(c.All, inCondition))
+	}
+	var inClaim func(model.Expectation) bool
+	inClaim = func(e model.Expectation) bool {
+		return !e.Not && (e.Plan == plan && e.Outcome == terms.Vetoed || slices.ContainsFunc(e.All, inClaim))
+	}
+	return inCondition(*step.When) || step.Trigger != nil && inClaim(*step.Trigger)
+}
+
+// canReopen reports whether a plan can be proposed again after it has failed.
+func (p *Linter) canReopen(plan string) bool {
+	p.AddWork(model.Position{Line: 1, Column: 1}, len(p.Scenario.Script))
+	proposals := 0
+	for i := range p.Scenario.Script {
+		if m := p.Scenario.Script[i].Move; m != nil && m.Verb == terms.VerbPropose && m.Plan == plan {
+			proposals++
+		}
+	}
+	return proposals > 1 || p.hasOtherAuthors
 }
 
 func (p *Linter) lintVetoTest(id string, v syntax.Value) {
