@@ -41,6 +41,9 @@ func (p *Parser) expectation(v syntax.Value) (e model.Expectation) {
 	}
 	about := given[0]
 	name, keys := "an expectation with ", syntax.KeysOf[about+"Expectation"]
+	if about == "plan" {
+		keys = append(slices.Clip(keys), "bound") // it can stand beside "plan", so it can be suggested there
+	}
 	if p.inWhen {
 		name = "a condition with "
 		keys = slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return notInWhen[key] != "" })

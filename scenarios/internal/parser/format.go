@@ -96,7 +96,10 @@ func (p *Parser) formatHintIfAdded(key string) string {
 	if p.written == nil || p.written.HasField(key) {
 		return ""
 	}
-	return p.formatHintIf(p.written.With(key, &syntax.Node{Kind: syntax.Mapping, Pos: p.written.Pos}))
+	if guessesFormat1(p.written.With(key, &syntax.Node{Kind: syntax.Mapping, Pos: p.written.Pos})) {
+		return alsoFormat2
+	}
+	return ""
 }
 
 // addFormatHint extends the hint of a misspelled key whose correction would select format 1.

@@ -71,6 +71,15 @@ func definingSteps(root *syntax.Node) map[string]int {
 	return found
 }
 
+// proposesByNameAlone reports whether a proposal without terms defines a plan, which it cannot do once the file declares its terms.
+func (p *Parser) proposesByNameAlone() bool {
+	if p.written == nil {
+		return false
+	}
+	withTerms := p.written.With("terms", &syntax.Node{Kind: syntax.Mapping, Pos: p.written.Pos})
+	return len(definingSteps(withTerms)) < len(definingSteps(p.written))
+}
+
 // addPlans moves the plans that proposals define to the end of "plans".
 func (f *LongForm) addPlans() {
 	written := cmp.Or(f.Root.Field("plans"), &syntax.Node{Pos: f.Root.Pos})

@@ -112,6 +112,9 @@ func (p *Parser) hintAtDeclaration() {
 		}
 		hint += ": " + e.Path[len(e.Path)-1] + ": " + e.YAML
 	}
+	if p.proposesByNameAlone() {
+		hint += p.hintToListPlans()
+	}
 	if first.Hint != "" {
 		hint = first.Hint + " Otherwise: " + hint
 	}

@@ -75,9 +75,12 @@ func (p *Parser) inferComputed(t *terms.Term, values []syntax.Value, u use) {
 		}
 		return
 	}
-	unit := unitOf(values)
+	unit := intendedUnit(values)
 	for _, v := range values {
-		_, err := syntax.ReadNumber(v.Text, unit)
+		_, err := spelling.Amount(v.Text, unit, []string{unit})
+		if err == nil {
+			_, err = syntax.ReadNumber(v.Text, unit) // also refuses 5.000
+		}
 		if u == asLength {
 			_, err = spelling.Length(v.Text)
 		}
@@ -158,6 +161,21 @@ func unitOf(values []syntax.Value) (unit string) {
 		}
 	}
 	return unit
+}
+
+// intendedUnit returns the unit to which values that do not agree should be converted: the first that is clearly a unit.
+func intendedUnit(values []syntax.Value) string {
+	for i, v := range values {
+		unit := unitOf(values[i : i+1])
+		if _, err := spelling.Number(v.Text); unit == "" || err == nil || hasTwoMeanings(v) {
+			continue
+		}
+		if inferQuantity(&terms.Term{}, values, unit) { // no value would get an error, as with "5 dollars" and "3 million dollars"
+			break
+		}
+		return unit
+	}
+	return unitOf(values)
 }
 
 // inferSet takes lists of capitals. Beside a list, one capital needs no brackets. Beside a capital,

@@ -84,7 +84,8 @@ func (p *Parser) misplaced(v syntax.Value, e syntax.Entry, known []string) strin
 	case isOfLink && !isSlip(known):
 		return "use [a, b] for a link, or {from: a, to: b} for one direction"
 	case knows("propose") && isKeyOf("plan"):
-		return `define the plan under "plans", and move it there: ` + e.Pair() + p.formatHintIfAdded("plans")
+		p.AddWork(v.Pos, syntax.NodeWork*len(p.written.Steps()))
+		return `define the plan under "plans", and move it there: ` + e.Pair() + p.hintToListPlans()
 	case knows("amend") && e.Key == "lasts" && p.whole.Node != nil && amended != nil:
 		return p.howToChange(amended, e.Key, e.Value)
 	case knows("outcome") && p.Scenario.Charter.Term(e.Key) != nil && !isSlip(known):
@@ -95,6 +96,38 @@ func (p *Parser) misplaced(v syntax.Value, e syntax.Entry, known []string) strin
 		return "to remove terms from the plan, use drop: " + e.Value.YAML()
 	}
 	return ""
+}
+
+// hintToListPlans ends a hint after which proposals can no longer define all of their plans. It writes those plans
+// as "plans" must have them. It returns "" if no proposal defines a plan.
+func (p *Parser) hintToListPlans() string {
+	if p.written == nil {
+		return ""
+	}
+	long := LongFormOf(p.written)
+	var listed []string
+	for _, plan := range long.Root.Field("plans").Pairs() {
+		step, isImplied := long.DefinedAt[PlanKey(plan.Key)]
+		if !isImplied {
+			continue
+		}
+		whole := plan.Value.Copied()
+		for _, e := range long.Root.Steps()[step].Value.Pairs() {
+			if slices.Contains(syntax.KeysOf["plan"], e.Key) && !slices.Contains(syntax.WrittenKeysOfVerb("propose"), e.Key) {
+				whole.Entries = append(whole.Entries, e)
+			}
+		}
+		listed = append(listed, spelling.WriteText(plan.Key)+": "+whole.AsTyped())
+	}
+	all := strings.Join(listed, ", ")
+	switch {
+	case all == "":
+		return p.formatHintIfAdded("plans")
+	case p.written.HasField("plans"):
+		return `. Move the plan's other keys out of its proposal too, so that "plans" also has ` + all
+	}
+	return `. Every plan must then be listed under "plans", so move these keys out of the proposals: plans: {` + all + "}" +
+		p.formatHintIfAdded("plans")
 }
 
 // Words in the unknown keys of a step, by what the author means.

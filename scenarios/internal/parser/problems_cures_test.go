@@ -129,3 +129,64 @@ func TestWhatAPersonMustChange(t *testing.T) {
 		}
 	}
 }
+
+func TestAValueInAnotherUnitIsToldTheUnitOfItsTerm(t *testing.T) {
+	const file = `format: 2
+capitals: {north: {}, south: {policy: {red_lines: [{zone: "> %s"}]}}}
+script:
+  - {at: day 1, propose: truce, terms: {zone: 15 km}, by: north}
+  - {at: day 2, amend: truce, set: {zone: %s}, by: north}
+`
+	for _, declared := range []string{"", "terms: {zone: {quantity: 0..20000, unit: km}}\n"} {
+		for _, value := range []string{"9000 m", "9000m", "9000 metres"} {
+			for _, text := range []string{fmt.Sprintf(file, "10 km", value), fmt.Sprintf(file, value, "10 km")} {
+				_, err := parser.Parse("-", []byte(text+declared))
+				got := fmt.Sprint(err)
+				if !strings.Contains(got, `"`+value+`" is not in the term's unit; convert it to km`) || strings.Contains(got, "use 9000") {
+					t.Errorf("%s%s: got %s", text, declared, got)
+				}
+				testutil.ParseAfterHints(t, strings.Replace(text, value, "9 km", 1)+declared)
+			}
+		}
+	}
+}
+
+func TestTheHintToAddPlansListsEveryPlan(t *testing.T) {
+	const file = `capitals: [a, b]
+script:
+  - {propose: truce, terms: {zone: 5 km}, notice: 2d, by: a}
+  - {propose: aid, lasts: 9d, by: a}
+  - {propose: talks, by: b}
+  - {consent: aid, by: b}
+expect: {plan: aid, outcome: adopted}
+`
+	const plans = "plans: {truce: {terms: {zone: 5 km}, notice: 2d}, aid: {lasts: 9d}, talks: {}}"
+	if _, err := parser.Parse("-", []byte(file)); !containsInOrder(fmt.Sprint(err), "Every plan must then be listed … "+plans) {
+		t.Fatalf("got %v", err)
+	}
+	moved := strings.NewReplacer("terms: {zone: 5 km}, notice: 2d, ", "", "lasts: 9d, ", "").Replace(file)
+	s := testutil.ParseAfterHints(t, moved+plans)
+	if len(s.Plans) != 3 || s.Plan("truce").Draft.Notice == 0 || s.Plan("aid").Draft.Lasts == 0 || !s.AnswersKeepText {
+		t.Errorf("after the hint, the file means something else: %+v", s)
+	}
+}
+
+func TestTheHintToDeclareTermsListsAPlanWithoutTerms(t *testing.T) {
+	const file = "format: 2\ncapitals: [{a: {policy: {needs: {aid: yes}}}}, b]\nscript: [{propose: truce, by: b}]\n"
+	const terms, plans = "terms: {aid: {flag: true}}", "plans: {truce: {}}"
+	if _, err := parser.Parse("-", []byte(file)); !containsInOrder(fmt.Sprint(err), terms+" … "+plans) {
+		t.Fatalf("got %v", err)
+	}
+	testutil.ParseAfterHints(t, file+terms+"\n"+plans)
+}
+
+func TestWordsOfOtherToolsLeadToOurs(t *testing.T) {
+	for _, x := range [][3]string{ // the end of a file, a part of it, and what the message puts there
+		{"expect: [{binds: north, to: truce}]", "binds", "bound"},
+		{"expect: [{plan: truce, binds: [north, south]}]", "binds", "bound"},
+		{"  - {at: 1d, pause: north}", "pause: north", "hold: north"},
+		{"  - {at: 1d, freeze: leader, for: 2h}", "freeze: leader", "hold: leader"},
+	} {
+		t.Run(x[0], func(t *testing.T) { testutil.ParseAfterHints(t, testutil.ShortFile+x[0], x[1], x[2]) })
+	}
+}

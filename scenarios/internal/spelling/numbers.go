@@ -2,6 +2,7 @@ package spelling
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"math/big"
 	"slices"
@@ -14,11 +15,15 @@ import (
 
 // Number reads a decimal number: "5 000", "2,5", "5k", "12 million", "5e3". One of the units may
 // follow it. Any other word is an error, since it could change the size: "12 Millionen".
-func Number(s string, units ...string) (terms.Number, error) {
+func Number(s string, units ...string) (terms.Number, error) { return Amount(s, "", units) }
+
+// Amount is like [Number], for a term that is measured in a unit, which can be "". The error about any other
+// unit names that one and advises no number, since a bare number would be read in the term's unit.
+func Amount(s, termUnit string, units []string) (terms.Number, error) {
 	if n, err := terms.ParseNumber(s); err == nil {
 		return n, nil
 	}
-	x, err := exact(s, units)
+	x, err := exact(s, termUnit, units)
 	if err != nil {
 		return 0, err
 	}
@@ -33,7 +38,7 @@ func Whole(s string) (int64, error) {
 	if n, err := strconv.ParseInt(strings.ReplaceAll(s, "_", ""), 10, 64); err == nil {
 		return n, nil
 	}
-	x, err := exact(s, nil)
+	x, err := exact(s, "", nil)
 	if _, twoMeanings := err.(*Ambiguous); twoMeanings {
 		return 0, err
 	}
@@ -98,7 +103,7 @@ func inWords(word string) int {
 var numeral = lazy.Compile(`^([-+]?) ?([.,]?\d(?:[\d_.,' ]*\d)?|[a-z]+\b)\.?(?:e([-+]?\d{1,2})\b)? ?(.*)$`)
 
 // exact reads a number, its scale and its unit.
-func exact(s string, units []string) (*big.Rat, error) {
+func exact(s, termUnit string, units []string) (*big.Rat, error) {
 	m := numeral().FindStringSubmatch(tidy(s[:min(len(s), maxBytes)]))
 	var values []*big.Rat
 	if m != nil && len(s) <= maxBytes {
@@ -123,6 +128,8 @@ func exact(s string, units []string) (*big.Rat, error) {
 	// If the unit counts in millions itself, "12 million" could be 12 or 12000000.
 	case scale > 0 && isUnit(rest) && !slices.ContainsFunc(units, hasScale):
 		factor.Mul(factor, big.NewRat(scale, 1))
+	case termUnit != "":
+		return nil, otherUnit(s, m[4], termUnit)
 	case len(values) == 1 && m[4] == "m" && m[3] == "":
 		x := values[0].Mul(values[0], factor)
 		return nil, &Ambiguous{s, [2]Reading{{decimal(new(big.Rat).Mul(x, big.NewRat(1e6, 1))), "millions"}, {unmistakable(decimal(x)), "a unit"}}}
@@ -136,6 +143,15 @@ func exact(s string, units []string) (*big.Rat, error) {
 		return nil, &Ambiguous{s, [2]Reading{{Write: unmistakable(decimal(values[0]))}, {Write: decimal(values[1])}}}
 	}
 	return values[0], nil
+}
+
+// otherUnit returns the error about a number whose suffix is not the unit of its term.
+func otherUnit(s, suffix, termUnit string) error {
+	problem := fmt.Sprintf("%s is not in the term's unit; convert it to %s", quote(s), termUnit)
+	if suffix == "m" && !hasScale(termUnit) {
+		problem += `, or write "million" if "m" means that`
+	}
+	return errors.New(problem)
 }
 
 // hasScale reports whether a unit such as "million dollars" has a word that multiplies.

@@ -80,7 +80,7 @@ func (p *Reader) Number(v Value) terms.Number { return p.Amount(&terms.Term{}, v
 // Amount reads a number that counts what a term counts, so the term's unit or id may follow it. It
 // warns of a number such as 5.000, unless the term's range leaves only one meaning.
 func (p *Reader) Amount(t *terms.Term, v Value) terms.Number {
-	n := ParseWord(p, v, func(s string) (terms.Number, error) { return spelling.Number(s, UnitsOf(t)...) })
+	n := ParseWord(p, v, func(s string) (terms.Number, error) { return spelling.Amount(s, t.Unit, UnitsOf(t)) })
 	other, doubtful := spelling.Thousands(v.Text)
 	if isPoints := strings.Contains(v.Path, ".scores.") || strings.HasSuffix(v.Path, ".walk_away"); isPoints && t.ID == "" {
 		doubtful = doubtful && strings.HasSuffix(v.Text, "0") // programs calculate points such as 1.125
