@@ -154,3 +154,22 @@ func TestBoardBreaksNoWord(t *testing.T) {
 		press(p, "YAML")
 	}
 }
+
+func TestALongerAnswerStaysInsideTheTimeline(t *testing.T) {
+	p, _ := openRun(t, scenarios.Starter)
+	const isInside = `[...document.querySelectorAll(".party .says")].every((el) => {
+		const words = document.createRange();
+		words.selectNodeContents(el);
+		return words.getBoundingClientRect().right <= el.closest(".party").getBoundingClientRect().right;
+	})`
+	from := centreOf(p, `[role=slider][aria-label="End of the network partition"]`)
+	to := [2]float64{pointOf(p, 1, 7.5)[0], from[1]}
+	p.Mouse(input.DispatchMouseEventTypeMousePressed, from)
+	p.Mouse(input.DispatchMouseEventTypeMouseMoved, to)
+	p.Await(`document.querySelector(".party.fault .says") !== null`)
+	if !browser.Eval[bool](p, isInside) {
+		t.Error("during the drag, an answer reaches beyond its column")
+	}
+	p.Mouse(input.DispatchMouseEventTypeMouseReleased, to)
+	p.Await(isSettled + " && " + isInside)
+}

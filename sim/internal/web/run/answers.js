@@ -3,13 +3,14 @@
 import { h, put, setText } from "../dom.js";
 import { widthOf } from "../labels.js";
 import { sign } from "../outcome.js";
-import { NAME_ABOVE } from "./frame.js";
+import { NAME_ABOVE, SIZE } from "./frame.js";
 import { place } from "./layout.js";
 
 /** @import {Frame, Lane} from "./frame.js" */
 /** @import {Party, Plan, Run} from "./types.js" */
 
 const GAP = 16; // px between a line and its answer
+const INDENT = 22; // px before the words of an answer, for its sign
 const HALF = 11; // px: half the height of an answer
 const TWO_LINES = 38; // px that a row needs for a note below the answer
 const THREE_LINES = 48;
@@ -73,11 +74,13 @@ export class Answers {
     const height = lane.box.bottom - lane.box.top;
     const isHigh = height >= TWO_LINES && !frame.isNarrow;
     const room = (right - left - 20) * (height >= THREE_LINES ? 1.6 : 1); // a note that wraps fills neither line
-    const note = isHigh && notesOf(party).find((words) => widthOf(words, 11.5) < room);
+    const isLong = widthOf(party.word, SIZE) > right - left - INDENT; // a drag holds the frame, which was made for shorter answers
+    const note = isHigh && !isLong && notesOf(party).find((words) => widthOf(words, 11.5) < room);
     place(row.el, { left, right, top: y - HALF, bottom: y + HALF });
     row.el.className = `party ${party.sign || "none"}`;
     row.button.setAttribute("aria-expanded", String(isOpen));
     const word = h(frame.isNarrow || (trouble && !isHigh) ? "span.sr" : "span.says", {}, party.word);
+    word.classList.toggle("long", isLong);
     const below = trouble ? h(frame.isNarrow ? "span.sr" : "span.hindered", {}, trouble) : note && h("span.sub", {}, note);
     put(row.button, sign(party.sign), h("span.sr", {}, party.name), word, below);
     return row.el;

@@ -5573,6 +5573,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
 
   // sim/internal/web/run/answers.js
   var GAP = 16;
+  var INDENT2 = 22;
   var HALF = 11;
   var TWO_LINES = 38;
   var THREE_LINES = 48;
@@ -5632,11 +5633,13 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const height = lane.box.bottom - lane.box.top;
       const isHigh = height >= TWO_LINES && !frame.isNarrow;
       const room = (right - left - 20) * (height >= THREE_LINES ? 1.6 : 1);
-      const note = isHigh && notesOf(party).find((words) => widthOf(words, 11.5) < room);
+      const isLong = widthOf(party.word, SIZE2) > right - left - INDENT2;
+      const note = isHigh && !isLong && notesOf(party).find((words) => widthOf(words, 11.5) < room);
       place(row2.el, { left, right, top: y - HALF, bottom: y + HALF });
       row2.el.className = `party ${party.sign || "none"}`;
       row2.button.setAttribute("aria-expanded", String(isOpen));
       const word = h(frame.isNarrow || trouble && !isHigh ? "span.sr" : "span.says", {}, party.word);
+      word.classList.toggle("long", isLong);
       const below = trouble ? h(frame.isNarrow ? "span.sr" : "span.hindered", {}, trouble) : note && h("span.sub", {}, note);
       put(row2.button, sign(party.sign), h("span.sr", {}, party.name), word, below);
       return row2.el;
