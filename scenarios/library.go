@@ -104,10 +104,8 @@ func Open(name string) (file string, src []byte, err error) {
 	id = strings.TrimPrefix(strings.TrimPrefix(id, ceasefires+"/"), forClass+"/")
 	id = strings.TrimPrefix(id, examples+"/")
 	id = strings.TrimPrefix(id, aboutRaft+"/")
-	for _, folder := range []string{".", ceasefires, forClass, aboutRaft, examples} {
-		if b, e := library.ReadFile(path.Join(folder, id+".yaml")); e == nil {
-			return id + ".yaml", b, nil
-		}
+	if b := BuiltIn(id); b != nil {
+		return id + ".yaml", b, nil
 	}
 	if !errors.Is(err, fs.ErrNotExist) {
 		return "", nil, fmt.Errorf("cannot read the scenario: %w", err)
@@ -117,6 +115,16 @@ func Open(name string) (file string, src []byte, err error) {
 		hint = `; did you mean "` + near + `"?`
 	}
 	return "", nil, fmt.Errorf("no file or built-in scenario named %q%s", name, hint)
+}
+
+// BuiltIn returns the text of the built-in scenario with an id, or nil if there is none. Unlike [Open], it reads no file.
+func BuiltIn(id string) []byte {
+	for _, folder := range []string{".", ceasefires, forClass, aboutRaft, examples} {
+		if text, err := library.ReadFile(path.Join(folder, id+".yaml")); err == nil {
+			return text
+		}
+	}
+	return nil
 }
 
 // similar returns what a wrong name was most likely meant to be: the name of a file in the same

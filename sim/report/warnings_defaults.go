@@ -16,7 +16,7 @@ import (
 // OldDefault plays the file of a run again with "format: 2". If a plan then has another outcome or agreed
 // text, it returns a warning about the first such plan, and otherwise nil.
 func OldDefault(ctx context.Context, run *Run, file []byte) *Warning {
-	if run.Report == nil {
+	if run.Report == nil || run.isBuiltIn(string(file)) {
 		return nil
 	}
 	twin := surprise.Twin(ctx, run.Report, file)
@@ -48,7 +48,16 @@ func (r *Run) guessedFormat() string {
 		return ""
 	}
 	_, isChosen := scenarios.Locate(r.Scenario.File, []byte(r.Source)).At("format")
-	return only(!isChosen, `read as format 1 (older defaults), because it has no "format" line`)
+	return only(!isChosen && !r.isBuiltIn(r.Source), `read as format 1 (older defaults), because it has no "format" line`)
+}
+
+// isBuiltIn reports whether the text of a run is a built-in scenario, whose format the user cannot change.
+// Flags edit that text, so with them the name of the file decides.
+func (r *Run) isBuiltIn(source string) bool {
+	s := r.Scenario
+	builtIn := scenarios.BuiltIn(s.ID)
+	hasFlags := r.Vote != nil || len(s.Added) > 0
+	return builtIn != nil && (source == string(builtIn) || hasFlags && s.File == s.ID+".yaml")
 }
 
 // changeOf says how a plan differs from what the present defaults make of it, or returns "".

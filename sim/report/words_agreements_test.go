@@ -241,3 +241,12 @@ script:
 		t.Error(got)
 	}
 }
+
+func TestAFailedExpiryTellsWhatThePlanIs(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south]
+script: [{propose: truce, terms: {zone: 5 km}, by: north}]
+expect: {plan: truce, is: expired}
+`
+	checkReplacement(t, playOnMachines(t, file), "expected truce to expire", "truce: LAPSED on day 6")
+}
