@@ -293,3 +293,23 @@ func TestAKeptRecordHasTheFormatOfItsFile(t *testing.T) {
 		t.Errorf("got the plan %+v from\n%s", again.Plans[0].Draft, text)
 	}
 }
+
+func TestAKeptFileGetsNoWarningAboutItsHorizon(t *testing.T) {
+	const file = `format: 2
+horizon: 2d
+capitals: [a, b]
+procedure: {rule: unanimous, window: %s}
+script: [{propose: truce, terms: {zone: 5 km}, lasts: %s, by: [a, b]}]
+`
+	for _, window := range []string{"5d", "90d", "6mo"} {
+		for _, lasts := range []string{"3d", "60d", "forever"} {
+			text := kept(t, played(t, parsed(t, fmt.Sprintf(file, window, lasts)), sim.Direct).Record).Text(false)
+			s := parsed(t, text)
+			r := played(t, s, sim.Direct)
+			warnings, _ := report.Warnings(&report.Run{Scenario: s, Report: r}, []byte(text))
+			if advice := fmt.Sprint(warnings, s.Warnings); strings.Contains(advice, "horizon") || !r.Findings[0].Held {
+				t.Errorf("got %s and %+v for\n%s", advice, r.Findings, text)
+			}
+		}
+	}
+}
