@@ -23,11 +23,31 @@ func WriteVeto(values []string) string {
 	return "[" + strings.Join(console.NamesOf(names, scenarios.WriteText), ", ") + "]"
 }
 
+// nobody is the value of --veto that takes all vetoes away, and noVeto is how [VoteOf] writes it.
+const (
+	nobody = "none"
+	noVeto = "veto: " + nobody
+)
+
+// removesVeto reports whether --veto is "none", and the scenario has no capital or group with that id.
+func removesVeto(c *cli.Context, s *Source) bool {
+	values := c.StringSlice("veto")
+	if len(values) != 1 || !strings.EqualFold(strings.TrimSpace(values[0]), nobody) {
+		return false
+	}
+	ids := console.NamesOf(s.Charter.Capitals, func(x terms.Capital) string { return x.ID })
+	ids = append(ids, scenarios.Locate(s.File, s.Text).Keys("groups")...)
+	return !slices.ContainsFunc(ids, func(id string) bool { return strings.EqualFold(id, nobody) })
+}
+
 // VoteOf returns --rule, --veto and --window as a file writes them, such as "rule: majority".
-func VoteOf(c *cli.Context) (pairs []string) {
+// The exception is "veto: none", for which a file leaves the key out.
+func VoteOf(c *cli.Context, s *Source) (pairs []string) {
 	for _, key := range console.Those(voteKeys, c.IsSet) {
 		value := scenarios.WriteText(c.String(key))
-		if key == "veto" {
+		if key == "veto" && removesVeto(c, s) {
+			value = nobody
+		} else if key == "veto" {
 			value = WriteVeto(c.StringSlice(key))
 		}
 		pairs = append(pairs, key+": "+value)
@@ -42,12 +62,15 @@ func withVote(c *cli.Context, own *Source) (*Source, error) {
 	if err != nil {
 		return nil, err
 	}
-	note := "With a different vote: {" + strings.Join(VoteOf(c), ", ") + "}."
+	v := &variant{Source: own}
+	v.set(stage, stagePath(own)...)
+	note := "With a different vote: {" + strings.Join(VoteOf(c, own), ", ") + "}."
+	if removesVeto(c, own) {
+		note += whoCanStillBlock(v.Source)
+	}
 	if !c.IsSet("with") { // the note about added steps says so
 		note += " The file's expectations are not checked."
 	}
-	v := &variant{Source: own}
-	v.set(stage, stagePath(own)...)
 	v.set(strconv.Quote(strings.TrimSpace(note+"\n\n"+own.About)), "about")
 	horizon := v.Horizon
 	if len(v.Expect) > 0 {
@@ -60,6 +83,33 @@ func withVote(c *cli.Context, own *Source) (*Source, error) {
 		return nil, errors.New(wrong.Problems[0].Text)
 	}
 	return v.Source, v.err
+}
+
+// whoCanStillBlock returns a sentence about the capitals whose no defeats a plan without a veto list, or "".
+func whoCanStillBlock(s *Source) string {
+	var settings []terms.Setting // a term can be reserved to a capital
+	for i := range s.Plans {
+		settings = append(settings, s.Plans[i].Draft.Terms...)
+	}
+	ballot, err := s.Charter.StageBallot(&s.Charter.Procedures[0], 0, settings)
+	if err != nil {
+		return ""
+	}
+	var names []string
+	for i, voter := range ballot.Voters() {
+		if ballot.Vetoes(i) {
+			names = append(names, s.Charter.Name(voter.ID))
+		}
+	}
+	switch len(names) {
+	case 0:
+		return ""
+	case len(s.Charter.Capitals):
+		return " Under this rule, everybody can still block a plan."
+	case len(ballot.Voters()):
+		return " Under this rule, everybody who votes can still block a plan."
+	}
+	return " Under this rule, " + console.And(names) + " can still block a plan."
 }
 
 func stagePath(s *Source) []string {
@@ -81,7 +131,7 @@ func stageWithVote(c *cli.Context, s *Source) (string, error) {
 	if isCompound(rule) && (c.IsSet("rule") || c.IsSet("veto")) {
 		return "", fmt.Errorf("--%s cannot change a rule that has several parts or names capitals"+cure, flags[0])
 	}
-	pairs := VoteOf(c)
+	pairs := slices.DeleteFunc(VoteOf(c, s), func(pair string) bool { return pair == noVeto })
 	for _, key := range places.Keys(path...) {
 		if !slices.Contains(flags, scenarios.MatchKey(key)) {
 			written, _ := places.Written(append(path, key)...)
