@@ -13,6 +13,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/cmdline"
+	"github.com/parley-sim/parley/cmd/internal/commands/faultcmd"
 	"github.com/parley-sim/parley/cmd/internal/commands/scenariocmd"
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/sim/worker"
@@ -42,6 +43,9 @@ func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.
 		return e.Report(e.Print("%s", text))
 	}
 	arranged, err := cmdline.OrderArgs(app, args[1:])
+	if err != nil {
+		err = faultcmd.WithPauseAdvice(app, args[1:], err)
+	}
 	if err == nil && runtime.GOOS == "windows" {
 		arranged = cmdline.ExpandPatterns(arranged)
 	}
