@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/internal/advice"
+	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/internal/system"
 	"github.com/parley-sim/parley/node/terms"
 )

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/record"

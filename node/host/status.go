@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/terms"

@@ -15,7 +15,7 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/parley-sim/parley/internal/advice"
+	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/lessons"

@@ -1,7 +1,7 @@
 package report
 
 import (
-	"github.com/parley-sim/parley/internal/advice"
+	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/terms"
 )
 

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/internal/advice"
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/host"

@@ -13,7 +13,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/internal/advice"
+	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/scenarios"

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/internal/advice"
+	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/scenarios"
 )

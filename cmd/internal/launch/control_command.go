@@ -10,7 +10,7 @@ import (
 	"unicode"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/internal/advice"
+	"github.com/parley-sim/parley/node/advice"
 )
 
 // What a page can run. No flag here names a file, an address or another cluster.

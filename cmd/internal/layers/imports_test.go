@@ -20,10 +20,10 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"scenarios/...", "node/... -node/terms -node/textfile sim/... cmd/...", "a file says nothing of how it is played"},
 	{"sim/...", "cmd/...", "the simulator knows no command line"},
 
-	{"internal/advice", "ours -node/child", "every layer gives advice"},
+	{"node/advice", "ours -node/child", "every layer gives advice"},
 	{"node/terms", "ours libraries os log math/rand/... net io/fs runtime", "the rules are a pure state machine"},
 	{"node/hlog node/peers node/storage node/identity node/child node/textfile node/internal/system node/internal/fault",
-		"ours -node/child -node/textfile -node/internal/system", "these know no moves"},
+		"ours -node/advice -node/child -node/textfile -node/internal/system", "these know no moves"},
 	{"node/disk", "ours -node/hlog -node/storage -node/textfile -node/internal/system", "stores know no moves"},
 	{"node/record node/internal/...", "ours -node/terms -node/storage -node/internal/...", "applying moves is apart from agreeing on them"},
 	{"node/wire", "node/terms node/record node/api node/host node/disk", "the port between capitals knows no moves"},
@@ -36,7 +36,7 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"scenarios/internal/lazy scenarios/internal/spelling scenarios/internal/yamltree scenarios/lessons",
 		"ours -node/terms -node/textfile -scenarios/internal/lazy", "they do not know what a scenario's keys mean"},
 	{"sim/bubble sim/network sim/report/text sim/report/htmlfile sim/internal/sheet sim/internal/analyst/document sim/internal/testing/grown",
-		"ours -node/textfile -internal/advice", "these know no scenarios"},
+		"ours -node/textfile -node/advice", "these know no scenarios"},
 	{"sim/agent", "ours -node/child -node/textfile", "it does not know what a program says"},
 	{"sim/check", "ours -node/terms", "it checks a run independently"},
 	{"sim/policy sim/internal/core/bargain", "ours -node/terms -scenarios -sim/policy", "a capital decides without nodes, and without the limits of others"},
@@ -118,7 +118,7 @@ func inCell(cell, path string) (found bool) {
 func goList(t *testing.T, flags ...string) []byte {
 	t.Helper()
 	// go test keeps a result until a file or folder changes that the test itself has read.
-	for _, top := range []string{"cmd", "internal", "node", "scenarios", "sim"} {
+	for _, top := range []string{"cmd", "node", "scenarios", "sim"} {
 		err := filepath.WalkDir("../../../"+top, func(_ string, _ fs.DirEntry, err error) error { return err })
 		if err != nil {
 			t.Fatal(err)

@@ -36,3 +36,12 @@ func hasPackageComment(t *testing.T, dir string) bool {
 	}
 	return false
 }
+
+func TestEachPackageIsInALayer(t *testing.T) {
+	t.Parallel()
+	for _, path := range strings.Fields(string(goList(t))) {
+		if !inCell("cmd/... node/... scenarios/... sim/...", path) {
+			t.Errorf("%s is outside the four top-level directories of code", path)
+		}
+	}
+}

@@ -86,7 +86,7 @@ func TestMessagesUseTheWordsOfTheManual(t *testing.T) {
 		}
 		return err
 	}
-	for _, folder := range []string{"cmd", "internal", "node", "scenarios", "sim"} {
+	for _, folder := range []string{"cmd", "node", "scenarios", "sim"} {
 		if err := fs.WalkDir(root, folder, check); err != nil {
 			t.Fatal(err)
 		}

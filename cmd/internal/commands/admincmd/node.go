@@ -15,7 +15,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/build"
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/launch"
-	"github.com/parley-sim/parley/internal/advice"
+	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/identity"

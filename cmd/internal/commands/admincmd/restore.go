@@ -12,7 +12,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/notes"
 	"github.com/parley-sim/parley/cmd/internal/proof"
-	"github.com/parley-sim/parley/internal/advice"
+	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"

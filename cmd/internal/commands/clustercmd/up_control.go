@@ -7,7 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/launch"
-	"github.com/parley-sim/parley/internal/advice"
+	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/sim/live"
 )
 

@@ -13,7 +13,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cmdline"
 	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/internal/advice"
+	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/scenarios"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/internal/advice"
+	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/sim/internal/analyst/grid"
 	"github.com/parley-sim/parley/sim/internal/analyst/remarks"
 )

@@ -1,5 +1,6 @@
 // Package advice makes the commands that Parley advises a user to paste into a shell, and keeps them whole
 // when text is wrapped. It knows nothing about what the commands do.
+// This package serves the parley command. To run a node, use [github.com/parley-sim/parley/node/host].
 //
 // Pass each argument as it is, without quotes:
 //
