@@ -132,7 +132,7 @@ func TestShards(t *testing.T) {
 		}
 	})
 	for text, want := range map[string]string{"": "invalid shard", "3": "invalid shard", "1/x": "invalid shard", "0/4": "out of range", "5/4": "out of range",
-		"-1/4": "out of range", "1/0": "invalid shard", "1/999999": "at most 100,000 shards, not 999,999", "1/2/3": "invalid shard", strings.Repeat("1", 1000): "invalid shard"} {
+		"-1/4": "out of range", "1/0": "invalid shard", "1/99999999": "at most 10,000,000 shards, not 99,999,999", "1/2/3": "invalid shard", strings.Repeat("1", 1000): "invalid shard"} {
 		if _, err := sweep.ParseShard(text); err == nil || !strings.Contains(err.Error(), want) || len(err.Error()) > 300 {
 			t.Errorf("ParseShard(%.20q): got the error %v, want %q in it, and at most 300 bytes", text, err, want)
 		}

@@ -42,6 +42,8 @@ type input struct {
 	classOf func(x uint64) int // returns the class of value number x, as an index of labels; 0 for the seed
 }
 
+func (in *input) isSeed() bool { return slices.Equal(in.replaces, []string{"seed"}) }
+
 // draw chooses a random value of the input for a run, and returns the number of this value. Runs
 // are counted from 1. The value does not depend on other runs, so the runs can be played in any
 // order.

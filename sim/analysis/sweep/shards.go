@@ -15,8 +15,8 @@ type Shard struct {
 	Of    int // the number of parts; 0 or 1 for the whole sweep
 }
 
-// MaxShards is the highest number of parts of a sweep.
-const MaxShards = 100_000
+// MaxShards is the highest number of parts of a sweep. Each run can be a shard of its own, which is how it is replayed.
+const MaxShards = MaxRuns
 
 // ParseShard reads "2/8": the second of eight parts.
 func ParseShard(s string) (Shard, error) {

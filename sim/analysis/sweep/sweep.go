@@ -91,7 +91,7 @@ func New(c Config, s *scenarios.Scenario) (*Sweep, error) {
 		}
 		w.inputs = append(w.inputs, inputs...)
 	}
-	if w.Direct && len(w.inputs) == 1 && c.Vary[0] == "seed" && !drawsFromSeed(s) && !s.Bargains() {
+	if w.Direct && w.onlySeedVaries() && !drawsFromSeed(s) && !s.Bargains() {
 		return nil, errors.New("no time in this scenario is random (it has no range such as 1d..2d), so with --direct all runs " +
 			"would be the same: vary something other than the seed, such as a term (--vary TERM=VALUE,VALUE)")
 	}
@@ -101,6 +101,16 @@ func New(c Config, s *scenarios.Scenario) (*Sweep, error) {
 	var err error
 	w.program, err = sim.CompileBrief(s)
 	return w, err
+}
+
+func (w *Sweep) onlySeedVaries() bool { return len(w.inputs) == 1 && w.inputs[0].isSeed() }
+
+// seedOf returns the seed with which a run is played.
+func (w *Sweep) seedOf(run int) int64 {
+	if i := slices.IndexFunc(w.inputs, (*input).isSeed); i >= 0 {
+		return int64(w.inputs[i].draw(run))
+	}
+	return w.Base.Seed
 }
 
 func (w *Sweep) hasRandomFaults() bool {

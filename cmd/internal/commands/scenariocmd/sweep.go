@@ -43,6 +43,7 @@ func SweepCommand(e *console.Env) *cli.Command {
 			&cli.StringFlag{Name: "shard", Usage: "run only shard `I/N`; 2/8 is the second of 8 shards"},
 			&cli.StringFlag{Name: "shard-from-zero", Usage: "like --shard `I/N`, but numbered from 0, " +
 				"as in a Kubernetes indexed Job"},
+			console.BoolFlag("strict", "exit with status 1 if an expectation failed in any run"),
 			console.BoolFlag("json", "print the summary as JSON"),
 			&cli.StringFlag{Name: "html", Usage: "write an HTML summary with charts to file `F`"},
 		),
@@ -74,7 +75,7 @@ func runSweep(e *console.Env, c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	w, err := sweep.New(sweep.Config{Version: build.Version() + " " + runtime.Version(), Text: string(s.Text),
+	w, err := sweep.New(sweep.Config{Version: sweepVersion(), Text: string(s.Text),
 		Vary: c.StringSlice("vary"), Added: s.Added,
 		Seed: c.Int64("seed"), Runs: c.Int("runs"), Direct: c.Bool("direct")}, s.Scenario)
 	if err != nil {
@@ -102,6 +103,8 @@ func runSweep(e *console.Env, c *cli.Context) error {
 		return w.PlayRest(c.Context, shard, played, c.Int("workers"), player, emit)
 	})
 }
+
+func sweepVersion() string { return build.Version() + " " + runtime.Version() }
 
 // shardOf returns the part of the sweep that --shard or --shard-from-zero names, or the whole sweep.
 func shardOf(c *cli.Context) (sweep.Shard, error) {
@@ -217,18 +220,10 @@ func summarize(e *console.Env, c *cli.Context, w *sweep.Sweep, shard sweep.Shard
 		return err
 	}
 	s := sum.Summary()
+	s.ReplayFile, s.ReplayVersion = replayFile(c), sweepVersion()
 	unwritten := writeExamples(e, c, sum, s)
 	if err := errors.Join(e.OutputCharts(c, s, s.Title(), s.Report()), unwritten); err != nil {
 		return err
 	}
-	for _, t := range s.Technical {
-		switch t.Outcome {
-		case sweep.CheckFailed:
-			return &console.Failure{Status: sim.StatusFailed, Text: "a consistency check failed in some runs\n" +
-				"This is a bug in Parley. Please report it; see “Report a bug” in Parley's CONTRIBUTING.md."}
-		case sweep.Unfinished:
-			return &console.Failure{Status: sim.StatusUnknown, Text: "some runs could not finish; see the summary for the count"}
-		}
-	}
-	return nil
+	return sweepStatus(e, c, s)
 }

@@ -45,12 +45,15 @@ If you vary the procedure, a capital may have a veto in only some runs. The
 summary counts the runs in which a scripted veto was refused (refused_vetoes
 in JSON).
 
+The summary names the first five runs in which an expectation failed, and
+prints a command that replays the first.
+
 To split a sweep across machines, use --shard 1/8 on one, 2/8 on the next,
 and so on, each with --out. "parley sweep merge" combines their .jsonl files
 into the same result as a single sweep.
 
 Exit status:
   0  all runs finished
-  1  a consistency check failed in a run
+  1  a consistency check failed in a run; with --strict, also an expectation
   2  invalid arguments or input file
   3  the sweep was interrupted, or a run could not finish`

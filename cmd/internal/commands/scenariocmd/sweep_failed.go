@@ -1,0 +1,46 @@
+package scenariocmd
+
+import (
+	"fmt"
+	"os"
+	"slices"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/analysis/sweep"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// replayFile returns the name by which another command can read the sweep's scenario. It returns ""
+// after merge, and for a scenario that came from standard input or a pipe.
+func replayFile(c *cli.Context) string {
+	name := c.Args().First()
+	info, err := os.Stat(name)
+	isPipe := err == nil && info.Mode()&os.ModeNamedPipe != 0
+	if isPipe || slices.Contains([]string{"merge", "-", "/dev/stdin"}, name) {
+		return ""
+	}
+	return name
+}
+
+// sweepStatus returns the error with which a finished sweep exits, if any. As in run, a failure outranks an unknown result.
+func sweepStatus(e *console.Env, c *cli.Context, s *sweep.Summary) error {
+	has := func(outcome string) bool {
+		return slices.ContainsFunc(s.Technical, func(t sweep.OutcomeShare) bool { return t.Outcome == outcome })
+	}
+	switch {
+	case has(sweep.CheckFailed):
+		return &console.Failure{Status: sim.StatusFailed, Text: "a consistency check failed in some runs\n" +
+			"This is a bug in Parley. Please report it; see “Report a bug” in Parley's CONTRIBUTING.md."}
+	case c.Bool("strict") && s.Failed() > 0:
+		return &console.Failure{Status: sim.StatusFailed,
+			Text: fmt.Sprintf("an expectation failed in %d of %s", s.Failed(), text.Count(s.Played, "run"))}
+	case has(sweep.Unfinished):
+		return &console.Failure{Status: sim.StatusUnknown, Text: "some runs could not finish; see the summary for the count"}
+	case len(s.Expectations) == 0:
+		e.WarnIgnored(c, "in a sweep that checks no expectations", "strict")
+	}
+	return nil
+}
