@@ -204,6 +204,15 @@ const MaxSize = syntax.MaxSize
 // RaftPatience is how long a simulated machine waits for the answer to a request of Raft.
 const RaftPatience = model.RaftPatience
 
+// What a run measures in Raft time.
+const (
+	Failover = model.Failover // from the loss of a leader with a quorum, until there is one again
+	Commit   = model.Commit   // from a move reaching its own node, until it is committed
+)
+
+// Timed returns the values of the key "slowest": Failover and Commit.
+func Timed() []string { return model.Timed() }
+
 // CapitalName returns the name of a capital that is given only as a word: "Tel Aviv" for tel-aviv.
 func CapitalName(word string) string { return parser.CapitalName(word) }
 

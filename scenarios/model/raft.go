@@ -2,11 +2,13 @@ package model
 
 import (
 	"fmt"
+	"slices"
+	"time"
 
 	"github.com/parley-sim/parley/scenarios/internal/message"
 )
 
-// RaftClaim is an expectation about what parley log shows. It either has Logs and Among,
+// RaftClaim is an expectation about what parley log shows. It has Logs and Among, or Slowest and Under,
 // or is about each of the Nodes of the expectation that contains it.
 type RaftClaim struct {
 	Roles       []string `json:",omitempty"` // the node has one of these: leader, follower, candidate or down
@@ -15,6 +17,27 @@ type RaftClaim struct {
 
 	Logs  string   `json:",omitempty"` // equal, prefix or conflict
 	Among []string `json:",omitempty"` // the nodes whose logs are compared
+
+	Slowest string        `json:",omitempty"` // Failover or Commit: there was at least one, and each took less than Under
+	Under   time.Duration `json:",omitempty"` // Raft time
+}
+
+// What a run measures in Raft time.
+const (
+	Failover = "failover" // from the loss of a leader with a quorum, until there is one again
+	Commit   = "commit"   // from a move reaching its own node, until it is committed
+)
+
+// Timed returns the values of the key "slowest".
+func Timed() []string { return []string{Failover, Commit} }
+
+// BoundsRaftTime reports whether any expectation has the key "slowest".
+func (s *Scenario) BoundsRaftTime() bool {
+	return slices.ContainsFunc(s.Expect, boundsRaftTime)
+}
+
+func boundsRaftTime(e Expectation) bool {
+	return e.Raft != nil && e.Raft.Slowest != "" || slices.ContainsFunc(e.Parts(), boundsRaftTime)
 }
 
 var logsWords = map[string]string{
@@ -23,6 +46,9 @@ var logsWords = map[string]string{
 
 // String writes the claim as a clause, without its nodes.
 func (c *RaftClaim) String() string {
+	if c.Slowest != "" {
+		return fmt.Sprintf("the slowest %s takes under %v of Raft time", c.Slowest, c.Under)
+	}
 	if c.Logs != "" {
 		return logsWords[c.Logs]
 	}

@@ -87,6 +87,7 @@ func (p *Linter) Lint(f syntax.Value) {
 	p.lintRandomDelays(f.At("script").AsList())
 	p.lintOpenWithin(f)
 	p.lintEarlyWithin(f)
+	p.lintSeconds(f)
 	p.LintStart()
 	for _, v := range negatable(f) {
 		p.lintNegations(v)

@@ -82,6 +82,42 @@ func (p *Linter) lintOpenWithin(f syntax.Value) {
 	}
 }
 
+// lintSeconds warns, once, of a few seconds of scenario time that seem meant as a limit for the nodes.
+func (p *Linter) lintSeconds(f syntax.Value) {
+	if p.Scenario.BoundsRaftTime() {
+		return
+	}
+	const warning = `%s take no scenario time, so %q does not limit how long they take; add {slowest: %s, under: %s}`
+	for i, v := range f.At("expect").AsList() {
+		for _, e := range p.Scenario.Expect[i].Leaves() {
+			if e.Within != nil && isSeconds(*e.Within) {
+				p.Warn(v, warning, "commits", "within", model.Commit, *e.Within)
+				return
+			}
+			if gap := p.sinceOutage(e.At); e.Leader != "" && isSeconds(gap) {
+				p.Warn(v, warning, "elections", "at", model.Failover, gap)
+				return
+			}
+		}
+	}
+}
+
+func isSeconds(d terms.Duration) bool { return 0 < d && d < terms.Minute }
+
+// sinceOutage returns how long before a time the script has its last fault that can cost a leader, or 0 if it has none.
+func (p *Linter) sinceOutage(at *model.Span) (gap terms.Duration) {
+	for _, s := range p.Scenario.Script {
+		if at == nil || s.At == nil || s.Fault == nil || s.Fault.Kind.Repairs() {
+			continue
+		}
+		isTransfer := s.Fault.Kind == model.FaultChair || s.Fault.Kind == model.FaultTimeout
+		if d := at.Min - s.At.Max; !isTransfer && d > 0 && (gap == 0 || d < gap) {
+			gap = d
+		}
+	}
+	return gap
+}
+
 // lintEarlyWithin warns of a time limit that is over before the script proposes the plan that it is about.
 func (p *Linter) lintEarlyWithin(f syntax.Value) {
 	if p.hasProgram() || p.Scenario.Bargains() { // these can propose without a step

@@ -24,6 +24,7 @@ var notInWhen = map[string]string{
 	"raft_term":      notOfRaft,
 	"uncommitted":    notOfRaft,
 	"logs":           notOfRaft,
+	"slowest":        notOfRaft,
 	"points":         `scores are private; use "terms" instead`,
 	"no_better_text": `scores are private; use "terms" instead`,
 	"blocked_by":     `it also matches members that have not voted yet; use "recorded: veto" or "recorded: object" instead`,

@@ -40,6 +40,11 @@ func (p *Parser) expectation(v syntax.Value) (e model.Expectation) {
 		return e
 	}
 	about := given[0]
+	if about == "leader" && v.Has("within") && !p.inWhen {
+		p.Reject(v.At("within").AtKey(), `"within" is scenario time, and an election takes none; `+
+			`remove it, and add the expectation {slowest: failover, under: 3s}`)
+		return e
+	}
 	name, keys := "an expectation with ", syntax.KeysOf[about+"Expectation"]
 	if about == "plan" {
 		keys = append(slices.Clip(keys), "bound") // it can stand beside "plan", so it can be suggested there

@@ -10,7 +10,7 @@ import (
 )
 
 // raftKeys are the keys of an expectation that make it a RaftClaim.
-var raftKeys = []string{"role", "raft_term", "uncommitted", "logs"}
+var raftKeys = []string{"role", "raft_term", "uncommitted", "logs", "slowest"}
 
 // notOfRaft says why a step cannot wait for one of raftKeys.
 const notOfRaft = `it depends on Raft's timing. Each step already waits until the nodes have caught up, so use "at", ` +
@@ -40,6 +40,9 @@ func (p *Parser) raftClaim(v syntax.Value) model.Expectation {
 			`with "raft_term: %s"`, v.At("term").Text)
 		return model.Expectation{}
 	}
+	if v.Has("slowest") {
+		return p.slowestClaim(v)
+	}
 	nodes, c := p.capitalWords(), &model.RaftClaim{}
 	p.AddWork(v.Pos, syntax.NodeWork*len(nodes))
 	before := len(p.Problems)
@@ -65,6 +68,19 @@ func (p *Parser) raftClaim(v syntax.Value) model.Expectation {
 	}
 	e.Text = expectationLine(&e)
 	return model.Expectation{Nodes: nodes, All: []model.Expectation{e}}
+}
+
+// slowestClaim reads {slowest: failover, under: 3s}.
+func (p *Parser) slowestClaim(v syntax.Value) model.Expectation {
+	before := len(p.Problems)
+	p.checkMapping(v, `an expectation with "slowest"`, syntax.KeysOf["slowestExpectation"])
+	c := &model.RaftClaim{Slowest: oneOf(p, v.At("slowest"), "measure", model.Timed())}
+	if x, ok := v.Get("under"); ok {
+		c.Under = p.raftTime(x, time.Millisecond, time.Minute)
+	} else if len(p.Problems) == before {
+		p.Reject(v, `"slowest" needs a limit; add one such as "under: 3s"`)
+	}
+	return model.Expectation{Pos: v.Pos, Raft: c, Not: syntax.ReadKey(v, "not", p.Bool)}
 }
 
 func (p *Parser) roles(v syntax.Value) (all []string) {

@@ -111,7 +111,8 @@ func (w *expectationWriter) namesPlan(key string) bool {
 		return false
 	}
 	for name, known := range syntax.KeysOf {
-		if strings.HasSuffix(name, "Expectation") && syntax.IsAmong(key, known) {
+		isReserved := name != "slowestExpectation" // released files can have plans named "slowest" or "under"
+		if strings.HasSuffix(name, "Expectation") && isReserved && syntax.IsAmong(key, known) {
 			return false
 		}
 	}

@@ -58,6 +58,7 @@ var KeysOf = map[string][]string{
 	"leaderExpectation":    {"leader", "at", "not"},
 	"electionsExpectation": {"elections", "at", "not"},
 	"raftExpectation":      {"role", "raft_term", "uncommitted", "node", "at", "not"},
+	"slowestExpectation":   {"slowest", "under", "at", "not"},
 	"logsExpectation":      {"logs", "node", "at", "not"},
 }
 
