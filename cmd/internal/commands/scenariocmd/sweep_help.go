@@ -46,7 +46,8 @@ summary counts the runs in which a scripted veto was refused (refused_vetoes
 in JSON).
 
 The summary names the first five runs in which an expectation failed, and
-prints a command that replays the first.
+prints a command that replays the first. With nodes, it also shows each
+run's slowest failover, in simulated Raft time.
 
 To split a sweep across machines, use --shard 1/8 on one, 2/8 on the next,
 and so on, each with --out. "parley sweep merge" combines their .jsonl files
