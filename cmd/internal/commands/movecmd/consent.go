@@ -41,7 +41,7 @@ you have never seen.
 If you leave out --version and the plan is past version 1, Parley shows the
 plan and asks you to confirm. It asks only if you typed the command in a
 terminal yourself, with no redirection and without --json or --number. It
-never asks on Windows.
+never asks on Windows. One answer counts for all capitals in --as.
 
 When Parley doesn't ask, it uses the version that "parley plan" last showed
 to your capital, as if you had given it with --version. If your capital has
@@ -60,9 +60,11 @@ func asksPerson(e *console.Env, c *cli.Context) bool {
 
 // confirmText gives a yes without a version the version that a person has seen. No node can know that.
 // So if the plan has had another version, confirmText shows the text and asks. It reports whether it has asked.
-func confirmText(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, m *terms.Move) (asked bool, err error) {
+// The question is for all capitals in "who".
+func confirmText(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, m *terms.Move,
+	who string) (asked bool, err error) {
 	if lacksLength(s, m) {
-		return confirmLength(ctx, e, c, s, m)
+		return confirmLength(ctx, e, c, s, m, who)
 	}
 	if !api.LacksVersion(m) {
 		return false, nil
@@ -81,7 +83,7 @@ func confirmText(ctx context.Context, e *console.Env, c *cli.Context, s *connect
 		return false, err
 	}
 	question := fmt.Sprintf("%sVersion %d, shown above, is the current version. Use --version %[2]d to skip this prompt.\n%s",
-		changesOf(s.Charter, record, plan.ID, plan.Version), plan.Version, questionFor(m))
+		changesOf(s.Charter, record, plan.ID, plan.Version), plan.Version, questionFor(m.Verb, who))
 	if err := askToSend(e, c, shown+"\n", question); err != nil {
 		return true, err
 	}
@@ -110,16 +112,16 @@ func askToSend(e *console.Env, c *cli.Context, shown, question string) error {
 }
 
 // questionFor asks whether a move should go to the text that was just shown.
-func questionFor(m *terms.Move) string {
-	switch m.Verb {
+func questionFor(verb terms.Verb, who string) string {
+	switch verb {
 	case terms.VerbAmend:
-		return fmt.Sprintf("Amend this version and consent to the result as %s?", m.Capital)
+		return fmt.Sprintf("Amend this version and consent to the result as %s?", who)
 	case terms.VerbAbstain:
-		return fmt.Sprintf("Abstain on this version as %s?", m.Capital)
+		return fmt.Sprintf("Abstain on this version as %s?", who)
 	case terms.VerbLift:
-		return fmt.Sprintf("Lift %s's veto or objection to this version?", m.Capital)
+		return fmt.Sprintf("Lift the veto or objection of %s to this version?", who)
 	}
-	return fmt.Sprintf("Consent to this version as %s?", m.Capital)
+	return fmt.Sprintf("Consent to this version as %s?", who)
 }
 
 // latestPlan returns a plan as the leader has it or, if none answers soon, as any node has it. No node

@@ -64,14 +64,15 @@ func requestsText(s *connect.Session, requests []*terms.Move) (lines string) {
 }
 
 // confirmLength is confirmText for an extension. It writes the length that was shown into the move.
-func confirmLength(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, m *terms.Move) (asked bool, err error) {
+func confirmLength(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, m *terms.Move,
+	who string) (asked bool, err error) {
 	record, _ := newestRecord(ctx, s) // if no node answers, the move will say so
 	requests := lengthsAsked(record, m)
 	if len(requests) < 2 {
 		return false, nil
 	}
 	last := requests[len(requests)-1]
-	question := fmt.Sprintf("Use --for %s to skip this prompt.\nAgree to the latest request as %s?", lengthOf(last), m.Capital)
+	question := fmt.Sprintf("Use --for %s to skip this prompt.\nAgree to the latest request as %s?", lengthOf(last), who)
 	if err := askToSend(e, c, "Requested extensions:\n"+requestsText(s, requests), question); err != nil {
 		return true, err
 	}

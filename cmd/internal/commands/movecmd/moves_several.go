@@ -1,6 +1,7 @@
 package movecmd
 
 import (
+	"cmp"
 	"context"
 	"strconv"
 	"strings"
@@ -20,6 +21,9 @@ import (
 type joint struct {
 	verb    terms.Verb
 	consent *terms.Move // to the text that the first has made; nil before that
+
+	remaining []string    // the capital whose turn it is, and those after it; nil if there is only one
+	confirmed *terms.Move // the move that the user has confirmed for all of them; nil before that
 
 	session    *connect.Session // in which that text was made
 	isRecorded bool             // the move of the present turn is in the record, so it must not be retried
@@ -57,7 +61,7 @@ func (j *joint) inTurn(e *console.Env, c *cli.Context, makers []string, makeMove
 		if err := c.Set("as", id); err != nil {
 			return err
 		}
-		j.isRecorded = false
+		j.isRecorded, j.remaining = false, makers[i:]
 		err := makeMove(c)
 		status := sim.Status(e.Report(err))
 		worst = max(worst, status)
@@ -109,13 +113,16 @@ func makeMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 		warnOfLasts(e, s.Charter, move)
 	}
 	move.Capital = s.Config.Capital
-	if asksPerson(e, c) {
-		asked, err := confirmText(ctx, e, c, s, move)
+	if j.confirmed != nil && j.consent == nil {
+		move.Version, move.For, move.Until = j.confirmed.Version, j.confirmed.For, j.confirmed.Until
+	} else if asksPerson(e, c) {
+		asked, err := confirmText(ctx, e, c, s, move, cmp.Or(console.And(j.remaining), move.Capital))
 		if err != nil {
 			return err
 		}
-		if asked { // the time in which she has read does not count for --wait
-			var cancel context.CancelFunc
+		if asked {
+			j.confirmed = move
+			var cancel context.CancelFunc // the time in which she has read does not count for --wait
 			ctx, cancel = context.WithTimeout(c.Context, c.Duration("wait"))
 			defer cancel()
 		}

@@ -130,6 +130,36 @@ func TestAPersonSeesWhatSheConsentsTo(t *testing.T) {
 	want(1, "consent truce --as north", reply("n"), "as version 4. truce was amended. Version 5, by South: zone: narrow. Version 5, shown above")
 }
 
+func TestOneAnswerCountsForAllCapitals(t *testing.T) {
+	t.Parallel()
+	m := upOfText(t, pactTalks)
+	askedOnce := func(command string, meanwhile ...string) string {
+		t.Helper()
+		p := typeOnTerminal(m, 24, 100, command)
+		p.mustRead(question)
+		for _, other := range meanwhile {
+			m.Want(0, other)
+		}
+		p.press("y\nn\nn\n") // a second question would get a no
+		if p.end(); strings.Count(p.words(), question) != 1 {
+			t.Fatalf("parley %s has not asked exactly once: %s", command, p.words())
+		}
+		return p.words()
+	}
+	m.Want(0, "propose truce --as north --no-consent")
+	m.Want(0, "amend truce --set buffer=none --version 1 --as north --no-consent")
+	meanwhile := []string{"withdraw truce --as north", "propose truce --as north --no-consent"}
+	screen := askedOnce("consent truce --as south,isle", meanwhile...)
+	if strings.Count(screen, "current version is 3") != 2 {
+		t.Errorf("not both have voted on the version that was shown: %s", screen)
+	}
+	harness.WantText(t, askedOnce("consent truce --as all"), "as north, south and isle?", "ADOPTED")
+	m.Want(0, "extend truce --for 30d --as north")
+	m.Want(0, "extend truce --for 2d --as north")
+	askedOnce("extend truce --as south,isle", "extend truce --for 300d --as north")
+	m.Want(0, "record", "Isle wants to extend truce by 2 days")
+}
+
 // TestAFullDiskIsNamed limits the size of the nodes' files, which needs no right to mount a disk.
 func TestAFullDiskIsNamed(t *testing.T) {
 	t.Parallel()
