@@ -150,12 +150,11 @@ func (d *RestoreResult) prepare(all []*Config, o RestoreOptions) ([]node.RaftSer
 			return nil, fmt.Errorf("%s has the record of the cluster %q, but %s belongs to the cluster %q. "+
 				"Specify another source, or another directory with --data", d.From, b.Info.Conference, c.Capital, c.Conference)
 		}
-		if b.State.Charter().Capital(c.Capital) == nil {
-			return nil, fmt.Errorf("in this record, %s is not yet a capital of the cluster, so it cannot be restored. "+
-				"Move its directory %s out of the cluster's directory, and restore the others. Once they are running, "+
-				"admit %s again, with a new directory",
-				c.Capital, c.Folder(), c.Capital)
-		}
+	}
+	if err := checkAdmitted(b.State.Charter(), configs); err != nil {
+		return nil, err
+	}
+	for _, c := range configs {
 		err := d.checkReplaceable(c, o.Replace || o.DryRun || slices.Contains(d.read, c.DataFolder()))
 		if err != nil && (!o.DryRun || !errors.Is(err, disk.ErrInUse)) {
 			return nil, err

@@ -44,6 +44,22 @@ func (d *RestoreResult) checkLeftOut(configs []*Config, replace bool) error {
 	return nil
 }
 
+// checkAdmitted returns an error that names all capitals that are not in the charter of the record to restore.
+func checkAdmitted(charter *terms.Charter, configs []*Config) error {
+	var ids, folders []string
+	for _, c := range configs {
+		if charter.Capital(c.Capital) == nil {
+			ids, folders = append(ids, c.Capital), append(folders, c.Folder())
+		}
+	}
+	if len(ids) == 0 {
+		return nil
+	}
+	return fmt.Errorf("these capitals are not yet in this record, so they cannot be restored: %s. "+
+		"Move their directories (%s) out of the cluster's directory, and restore the others. Once those are running, "+
+		"admit these capitals again, with new directories", strings.Join(ids, ", "), strings.Join(folders, ", "))
+}
+
 // checkReplaceable returns an error if the data folder of a capital is in use, belongs to another
 // capital, or has a record. If the parameter "replace" is true, the folder may have a record, even
 // one that cannot be read.
@@ -199,7 +215,7 @@ func (d *RestoreResult) checkKeys(configs []*Config, o RestoreOptions) error {
 	switch {
 	case len(keyless) == len(members) && replaces:
 		return fmt.Errorf("%s. Even --force does not replace a record with this one. To read it, "+
-			`restore it with --force into new directories from "parley init"`, text)
+			`restore it with --force into new directories from "parley init", which also accepts a backup`, text)
 	case refuse:
 		return fmt.Errorf("%s. To restore without these keys, add --force", text)
 	}

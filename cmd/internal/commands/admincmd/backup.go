@@ -46,10 +46,10 @@ func BackupCommand(e *console.Env) *cli.Command {
 			}
 			connect.NoteMark(s.Config, notes.Backup, &info)
 			if file == "-" || e.OwnStream(file) != nil {
-				e.PrintErr("%s", backupText(&info))
+				e.PrintErr("%s", backupText(&info)+"\n"+keysText(s))
 				return nil
 			}
-			return e.Output(c, BackupResult{file, info}, file+": "+backupText(&info)+"\n")
+			return e.Output(c, BackupResult{file, info}, file+": "+backupText(&info)+"\n"+keysText(s)+"\n")
 		}),
 	}
 }
@@ -63,6 +63,20 @@ func backupText(i *record.BackupInfo) string {
 	}
 	return fmt.Sprintf("cluster %s, %s%s, as stored by %s at Raft index %d; state hash %s", i.Conference, text.Count(i.Sequence, "move"), history,
 		i.Capital, i.Index, i.StateHash)
+}
+
+// keysText says what else a restore needs.
+func keysText(s *connect.Session) string {
+	told := "The backup has no keys. To restore it after a directory is lost, you also need\n" +
+		"each member's signing.key. Keep a private copy of these files"
+	if s.Folder == "" {
+		return told + ", one from each node."
+	}
+	told += ":"
+	for _, config := range s.Configs {
+		told += "\n  " + text.OneLine(filepath.Join(config.IdentityFolder(), "signing.key"))
+	}
+	return told
 }
 
 // backUp gets a backup and checks it. Then it writes it to a temporary file, which it renames to the

@@ -7,6 +7,8 @@ Examples:
   parley backup -o talks.backup
   parley backup -o talks.backup --local --at kyiv
 
+The backup has no keys. Keep a private copy of each member's signing.key, too.
+
 Without --force, an existing backup is never replaced by one that has fewer
 moves or is from another cluster.
 
@@ -53,7 +55,8 @@ Exit status:
   2  invalid arguments, or the contexts cannot be read or saved`
 
 const initHelp = `Creates a directory for each capital's node, ready to copy to its machine.
-SCENARIO is a file or a built-in scenario.
+SCENARIO is a file or a built-in scenario. It can also be a backup, to create
+the directories for "parley restore" after the old ones are lost.
 
 Examples:
   parley init march-truce -o talks

@@ -38,6 +38,9 @@ func InitCommand(e *console.Env) *cli.Command {
 			if host.IsConference(folder) {
 				return console.Usagef("init: %s: %v", folder, host.ErrExists)
 			}
+			if inputs.IsBackup(c.Args().First()) {
+				return initFromBackup(e, c, c.Args().First(), folder)
+			}
 			s, err := inputs.LoadOne(e, c.Args().First())
 			if err != nil {
 				return err
@@ -56,10 +59,6 @@ func InitCommand(e *console.Env) *cli.Command {
 					"so no moves can be committed while either is down.\n"+
 					"Add a third voter, such as a mediator, to tolerate one failure", voters[0].ID, voters[1].ID)
 			}
-			rows := [][]string{{"CAPITAL", "RAFT", "API", "DIRECTORY"}}
-			for _, x := range made.Configs {
-				rows = append(rows, []string{x.Capital, x.Raft.Address(), "https://" + x.API.Address(), filepath.Join(folder, filepath.Base(x.Folder()))})
-			}
 			next := "Copy each directory to its machine and start the node there, for example:\n  " +
 				advice.Line("node", "--config", filepath.Join(filepath.Base(made.Configs[0].Folder()), host.ConfigFile))
 			if c.String("hosts") == "" {
@@ -69,10 +68,18 @@ func InitCommand(e *console.Env) *cli.Command {
 			}
 			return e.Print("Created %s with directories for %s\n\n%s\n%s\n"+
 				"%sKeep the directories private: they contain secret keys.\nKeep %s: you need it to issue new certificates.\n",
-				folder, text.Count(len(made.Configs), "capital"), console.Table(rows), next,
+				folder, text.Count(len(made.Configs), "capital"), directoryTable(made, folder), next,
 				sharedText(made, s.Scenario, plans), filepath.Join(folder, "ca"))
 		},
 	}
+}
+
+func directoryTable(made *host.Conference, folder string) string {
+	rows := [][]string{{"CAPITAL", "RAFT", "API", "DIRECTORY"}}
+	for _, x := range made.Configs {
+		rows = append(rows, []string{x.Capital, x.Raft.Address(), "https://" + x.API.Address(), filepath.Join(folder, filepath.Base(x.Folder()))})
+	}
+	return console.Table(rows)
 }
 
 // sharedText says what the folders of the capitals tell of the file.

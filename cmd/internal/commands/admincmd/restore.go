@@ -3,6 +3,8 @@ package admincmd
 import (
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -59,7 +61,7 @@ func RestoreCommand(e *console.Env) *cli.Command {
 }
 
 // capitalsToRestore returns the settings of the capitals in the folder that the command line names.
-func capitalsToRestore(c *cli.Context) ([]*host.Config, error) {
+func capitalsToRestore(e *console.Env, c *cli.Context) ([]*host.Config, error) {
 	who, err := connect.TargetOf(c)
 	if err != nil || who.Data == "" && c.Bool("dry-run") {
 		return nil, err
@@ -71,12 +73,20 @@ func capitalsToRestore(c *cli.Context) ([]*host.Config, error) {
 		return nil, err
 	}
 	configs, err := host.Configs(who.Data)
-	if err != nil && !host.IsConference(who.Data) && host.CheckReadable(who.Data) == nil {
-		return nil, console.Usagef("restore: %v.\nTo restore into a new cluster, first run %s.\n"+
-			`Then copy each capital's old signing.key to its new directory, and rerun "parley restore"`,
-			err, advice.Command("init", "SCENARIO", "-o", who.Data))
+	if err != nil && !hasNodeDirectory(who.Data) && host.CheckReadable(who.Data) == nil {
+		return nil, console.Usagef("restore: %v.\n%s", err, stepsToNewCluster(e, c.Args().First(), who.Data))
 	}
 	return configs, err
+}
+
+// hasNodeDirectory reports whether a folder is a node's directory, or may have one. A cluster's directory can have lost them all.
+func hasNodeDirectory(folder string) bool {
+	files, err := os.ReadDir(folder)
+	isNode := func(f os.DirEntry) bool {
+		inside := filepath.Join(folder, f.Name())
+		return f.Name() == host.ConfigFile || exists(filepath.Join(inside, host.ConfigFile)) || host.CheckReadable(inside) != nil
+	}
+	return host.IsConference(folder) && (err != nil || slices.ContainsFunc(files, isNode))
 }
 
 // missingTarget returns the error for a restore without --data. A restore replaces records, so it only suggests a target.
@@ -117,7 +127,7 @@ func leftOut(c *cli.Context, configs []*host.Config) []string {
 }
 
 func restore(e *console.Env, c *cli.Context) error {
-	configs, err := capitalsToRestore(c)
+	configs, err := capitalsToRestore(e, c)
 	if err != nil {
 		return err
 	}
@@ -178,6 +188,9 @@ func restore(e *console.Env, c *cli.Context) error {
 		out.Capitals = append(out.Capitals, one)
 		text += "\n"
 	}
+	if absent := absentMembers(done.Record, configs, without); len(absent) > 0 {
+		text += report.Clean("Not restored, because their directories are missing or were not selected: "+console.And(absent)) + ".\n"
+	}
 	if done.History != "" {
 		text += fmt.Sprintf("The restored record starts a new history, with id %s.\n", done.History)
 	} else {
@@ -185,6 +198,12 @@ func restore(e *console.Env, c *cli.Context) error {
 			"The record will start a new history once all voting nodes are running.\n"
 	}
 	return e.Output(c, out, text)
+}
+
+// absentMembers returns the members of a record that a restore neither covers nor leaves out on purpose.
+func absentMembers(b *record.Backup, configs []*host.Config, without []string) []string {
+	covered := append(console.NamesOf(configs, func(x *host.Config) string { return x.Capital }), without...)
+	return console.Those(memberIDs(b), func(id string) bool { return !slices.Contains(covered, id) })
 }
 
 // warnOfOverdue names the votes that a record has as open, although the clocks are past their deadlines.
@@ -209,7 +228,7 @@ const maxDropped = 50
 func dryRunText(e *console.Env, c *cli.Context, done *host.RestoreResult, p *proof.Proof, hasFolders, passed bool) (string, error) {
 	var b strings.Builder
 	state := done.Record.State
-	members := console.NamesOf(state.Members(), func(x terms.Capital) string { return x.ID })
+	members := memberIDs(done.Record)
 	fmt.Fprintf(&b, "%s is intact, and all signatures are valid: %s\nCapitals: %s. The record ends at %s.\n\n",
 		done.From, report.Clean(backupText(&done.Info)), report.Clean(strings.Join(members, ", ")),
 		timeIn(state.Charter(), done.Info.Now))

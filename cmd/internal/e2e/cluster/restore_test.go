@@ -109,7 +109,7 @@ func TestRestoreWithoutSigningKeys(t *testing.T) {
 	m.Do(0, "backup", "-o", file)
 	m.StopAll()
 	nowhere := filepath.Join(t.TempDir(), "new")
-	harness.WantText(t, m.Do(2, "restore", file, "--data", nowhere).Stderr, "parley init SCENARIO -o "+nowhere, "signing.key")
+	harness.WantText(t, m.Do(2, "restore", file, "--data", nowhere).Stderr, "parley init "+file+" -o "+nowhere, "signing.key")
 	key, old := filepath.Join(m.Folder, "kyiv", "signing.key"), filepath.Join(t.TempDir(), "signing.key")
 	other, err := os.ReadFile(filepath.Join(m.Folder, "moscow", "signing.key"))
 	if err := errors.Join(err, os.Rename(key, old), os.WriteFile(key, other, 0o600)); err != nil {
