@@ -25,7 +25,8 @@ type memberMove struct {
 	c *cli.Context
 	s *connect.Session
 
-	followsOther bool // the same command has acted for another capital already
+	followsOther bool         // the same command has acted for another capital already
+	late         *lateSeating // shared by all moves of the command
 
 	madeFolder string // the directory that was created for the move; "" if none was
 	isRecorded bool   // the move is in the record, whatever fails afterwards
@@ -44,29 +45,50 @@ func memberAction(e *console.Env, act func(*memberMove, context.Context) error) 
 		}
 		isGroup := !isList && len(makers) > 1
 		var last *memberMove
-		j := new(joint)
-		agree := connect.AsCapital(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
-			own := s.Charter.Capital(s.Config.Capital)
-			isObserver := own != nil && own.Role == terms.Observer
-			if isGroup && (isObserver || last != nil && last.isCarried) {
+		j, late := new(joint), new(lateSeating)
+		forEachCapital := func(turn func(context.Context, *memberMove) error) error {
+			action := connect.AsCapital(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
+				mm := &memberMove{e: e, c: c, s: s, followsOther: last != nil, late: late}
+				err := turn(ctx, mm)
+				j.isRecorded = mm.isRecorded
+				return err
+			})
+			if len(makers) < 2 {
+				return action(c)
+			}
+			subject := scenarios.MatchID(c.Args().First(), makers)
+			return j.inTurn(e, c, console.Those(makers, func(id string) bool { return id != subject }), action)
+		}
+		err = forEachCapital(func(ctx context.Context, mm *memberMove) error {
+			if isGroup && (mm.isObserver() || last != nil && last.isCarried) {
 				return nil
 			}
-			last = &memberMove{e: e, c: c, s: s, followsOther: last != nil}
-			err := act(last, ctx)
-			j.isRecorded = last.isRecorded
-			return err
+			last = mm
+			return act(mm, ctx)
 		})
-		if len(makers) < 2 {
-			return agree(c)
-		}
-		subject := scenarios.MatchID(c.Args().First(), makers)
-		others := console.Those(makers, func(id string) bool { return id != subject })
-		err = j.inTurn(e, c, others, agree)
 		if err == nil && last == nil {
 			return console.Usagef("--as: that group has only observers, who have no say on membership")
 		}
-		return err
+		if late.move != nil && c.Err() == nil {
+			err = errors.Join(err, forEachCapital(late.support))
+		}
+		return errors.Join(err, late.printAdvice(e, c))
 	}
+}
+
+func (mm *memberMove) isObserver() bool {
+	own := mm.s.Charter.Capital(mm.s.Config.Capital)
+	return own != nil && own.Role == terms.Observer
+}
+
+// decidersOn returns the capitals that have a say on the admission or expulsion of a capital.
+func decidersOn(list api.CapitalList, subject string) (ids []string) {
+	for _, x := range list.Capitals {
+		if x.ID != subject && !x.Expelled && x.Role != terms.Observer {
+			ids = append(ids, x.ID)
+		}
+	}
+	return ids
 }
 
 // membership is what admit and expel print with --json. Agreed and NotYet are empty, unless the
@@ -112,9 +134,9 @@ func (mm *memberMove) agree(ctx context.Context, m *terms.Move, subject string) 
 		if state.Carried = open == nil; !state.Carried {
 			state.Agreed = open.By
 		}
-		for _, x := range list.Capitals {
-			if !state.Carried && x.ID != subject && !x.Expelled && x.Role != terms.Observer && !slices.Contains(state.Agreed, x.ID) {
-				state.NotYet = append(state.NotYet, x.ID)
+		for _, id := range decidersOn(list, subject) {
+			if !state.Carried && !slices.Contains(state.Agreed, id) {
+				state.NotYet = append(state.NotYet, id)
 			}
 		}
 		// If the capital was admitted, the charter has it now.
@@ -140,7 +162,10 @@ func (mm *memberMove) agree(ctx context.Context, m *terms.Move, subject string) 
 		}
 	}
 	if a.Outcome == node.Recorded {
-		text += mm.effectOnVotes(list, m, a, subject)
+		isLeftOut := mm.late.note(mm, list, m, a, subject)
+		if !isLeftOut { // otherwise a later move of this command may still change the voters
+			text += mm.effectOnVotes(list, m, a, subject, e.IsRepeat)
+		}
 	}
 	for _, o := range state.AgreeAgain {
 		if !e.IsRepeat("agree again to " + string(o.Verb) + " " + o.Capital) {
