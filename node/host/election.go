@@ -87,7 +87,7 @@ func (n *Network) blockedElection(m *members) *BlockedElection {
 		} else if n.lacksRecord(id) {
 			b.Lost = append(b.Lost, id)
 		}
-		for _, other := range n.Unreachable(id) {
+		for _, other := range slices.Concat(n.Unreachable(id), n.TooSlow(id)) {
 			b.BrokenLinks = b.BrokenLinks || slices.Contains(voters, other)
 		}
 	}
@@ -99,7 +99,7 @@ func (n *Network) blockedElection(m *members) *BlockedElection {
 func (n *Network) votesFor(id string, m *members) (granted int, stale []string) {
 	for _, voter := range n.votersKnownTo(id) {
 		switch {
-		case !n.connected(id, voter), n.lacksRecord(voter), n.hasLaterLog(voter, id):
+		case !n.timely(id, voter), n.lacksRecord(voter), n.hasLaterLog(voter, id):
 		case !slices.Contains(n.votersKnownTo(voter), id), n.waitsForOldQuorum(voter, m) && !n.missedOnlyRemovals(voter, id):
 			stale = append(stale, voter)
 		default:

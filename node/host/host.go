@@ -69,6 +69,7 @@ type Host struct {
 
 	unexamined sync.Map // by capital: the error of the last attempt to find out which earlier release it runs
 
+	aside        asideRecords
 	beforeRepair []terms.Entry // with Options.Memory: the record that the last repair has replaced
 	unrepaired   atomic.Value  // a string that says why a fork is not repaired; empty if there is no such fork
 
@@ -259,6 +260,7 @@ func (h *Host) serve(id *identity.Identity, feed *api.Feed) error {
 		CertificateUntil: func() time.Time { return id.Certificate().NotAfter }, Unsaved: h.unsaved, Reach: h.reach, AnswerUnseen: h.config.NoVouching,
 		Log:            h.node.Log,
 		Ending:         h.checkHome,
+		SetAside:       h.setAside,
 		SkippedSeconds: func() int64 { return h.skipped().Seconds },
 		Restarted:      h.options.Founded || !h.options.Memory && h.config.wasFounded(),
 		Unrepaired:     func() string { why, _ := h.unrepaired.Load().(string); return why },

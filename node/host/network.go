@@ -6,14 +6,18 @@ import (
 	"sync"
 	"time"
 
+	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 )
 
 // probeTime is how long a capital waits for another one before it calls it unreachable.
 const probeTime = 1500 * time.Millisecond
 
-// raftPatience is the round trip from which a slow link is as good as cut, here as in a scenario.
+// raftPatience is the round trip from which a link is too slow for elections and heartbeats, here as in a scenario.
 const raftPatience = 500 * time.Millisecond
+
+// forwardPatience is the round trip from which a link cannot even pass a move to the leader.
+var forwardPatience = node.DefaultConfig().AttemptTimeout
 
 // reach tries the lines to some capitals. It also lists all lines that a simulated fault blocks or impairs.
 func (h *Host) reach(ctx context.Context, capitals []string) (r api.Reach) {
@@ -59,6 +63,7 @@ type Network struct {
 	BlockedElection *BlockedElection // nil unless old configurations keep a quorum from electing a leader
 
 	broken    map[[2]string]bool // pairs of capitals, in both orders, between which messages do not arrive
+	slow      map[[2]string]bool // such pairs between which moves arrive, but Raft gets no answer in time
 	simulated bool
 	impaired  map[string][]api.Fault // see Impaired
 	machines  map[string]Machine     // of the capitals in Running
@@ -83,15 +88,7 @@ func (c *Client) probe(ctx context.Context, m *members) *Network {
 		work.Go(func() { answers[i], _ = c.Interfaces(m.peers[id]).Reach(ctx, n.Running) }) // without an answer, no line counts as broken
 	}
 	work.Wait()
-	for i, id := range n.Running {
-		n.simulated = n.simulated || len(answers[i].Blocked) > 0
-		n.impaired[id] = answers[i].Impaired
-		for _, other := range slices.Concat(answers[i].Unreachable, answers[i].Blocked) {
-			n.broken[[2]string{id, other}] = true
-			n.broken[[2]string{other, id}] = true
-		}
-	}
-	n.breakHopelessLinks()
+	n.judgeLinks(answers)
 	raftTerm := uint64(0)
 	for _, id := range n.Running {
 		if x := n.machines[id]; x.isLeader() && x.RaftTerm >= raftTerm && n.CanLead(id) {
@@ -124,22 +121,42 @@ func networkOf(m *members) *Network {
 	return n
 }
 
-// breakHopelessLinks counts as cut the links that lose every message, or on which Raft gets no answer in time.
-func (n *Network) breakHopelessLinks() {
-	roundTrips := map[[2]string]time.Duration{}
+// judgeLinks finds the broken and the slow links, from the answers of the capitals in n.Running.
+func (n *Network) judgeLinks(answers []api.Reach) {
+	for i, id := range n.Running {
+		n.impaired[id] = answers[i].Impaired
+	}
+	n.slow = map[[2]string]bool{}
+	for link, roundTrip := range n.roundTrips() {
+		if roundTrip >= forwardPatience {
+			n.broken[link], n.simulated = true, true
+		} else if roundTrip >= raftPatience {
+			n.slow[link] = true
+		}
+	}
+	for i, id := range n.Running {
+		n.simulated = n.simulated || len(answers[i].Blocked) > 0
+		isUnexplained := func(other string) bool { return !n.slow[[2]string{id, other}] } // a probe gives up sooner than a move
+		for _, other := range slices.Concat(those(answers[i].Unreachable, isUnexplained), answers[i].Blocked) {
+			n.broken[[2]string{id, other}] = true
+			n.broken[[2]string{other, id}] = true
+		}
+	}
+}
+
+// roundTrips returns the simulated delay of each impaired link, there and back, for both orders of its capitals.
+func (n *Network) roundTrips() map[[2]string]time.Duration {
+	all := map[[2]string]time.Duration{}
 	for from, faults := range n.impaired {
 		for _, f := range faults {
 			delay, _ := time.ParseDuration(f.By) // 0 for a lossy link
 			for _, to := range f.To {
-				for _, link := range [][2]string{{from, to}, {to, from}} {
-					roundTrips[link] += delay
-					if roundTrips[link] >= raftPatience || f.Rate >= 1 {
-						n.broken[link], n.simulated = true, true
-					}
-				}
+				all[[2]string{from, to}] += delay
+				all[[2]string{to, from}] += delay
 			}
 		}
 	}
+	return all
 }
 
 func (n *Network) runs(id string) bool { return slices.Contains(n.Running, id) }
@@ -166,6 +183,15 @@ func (n *Network) Machines() (all []Machine) {
 
 // connected reports whether two capitals run and reach each other. A running capital reaches itself.
 func (n *Network) connected(a, b string) bool { return n.runs(a) && n.runs(b) && !n.Broken(a, b) }
+
+// timely reports whether two capitals are connected, and fast enough for elections and heartbeats.
+func (n *Network) timely(a, b string) bool { return n.connected(a, b) && !n.slow[[2]string{a, b}] }
+
+// TooSlow returns the capitals that a capital reaches, but too slowly for elections and heartbeats.
+// Such a link still passes moves to the leader.
+func (n *Network) TooSlow(id string) []string {
+	return those(n.Running, func(other string) bool { return n.connected(id, other) && !n.timely(id, other) })
+}
 
 // whyWaiting returns x.Why, corrected by what the network shows. A capital that lacks its record and
 // hears no leader cannot know that there is one: it reports a time-out, or advises a restore.
@@ -194,7 +220,7 @@ func (n *Network) Settled() bool {
 		switch {
 		case id == n.Leader, n.Hindrance(id) == NeedsUpgrade:
 		case x.State == leader && n.Leader == "" && n.surplus(id, heartbeating) >= 0: // it stays, but commits nothing
-		case x.State == leader, slices.Contains(n.Down, x.Leader), n.connected(id, n.Leader) && !follows:
+		case x.State == leader, slices.Contains(n.Down, x.Leader), n.timely(id, n.Leader) && !follows:
 			return false
 		}
 	}

@@ -3,6 +3,8 @@ package host
 import (
 	"strings"
 	"testing"
+
+	"github.com/parley-sim/parley/node/api"
 )
 
 func TestALostRecordIsNoCauseForARestoreWhileOneLeads(t *testing.T) {
@@ -34,6 +36,29 @@ func TestNobodyIsCutOffWhereHealingWouldNotHelp(t *testing.T) {
 		n.Running, n.Down = all[:running], all[running:]
 		if got, want := n.CutOff("alba"), running >= 3; got != want {
 			t.Errorf("%d of 5 run: got cut off %v, want %v", running, got, want)
+		}
+	}
+}
+
+func TestASlowLinkIsBrokenOnlyIfNoMoveCanPassIt(t *testing.T) {
+	all := []string{"alba", "brava", "cora"}
+	for _, test := range []struct {
+		by                         string
+		unreachable                []string // what cora's probes find
+		canLead, canRecord, cutOff bool
+	}{
+		{"200ms", nil, true, true, false},
+		{"300ms", nil, false, true, false},
+		{"900ms", all[:2], false, true, false},
+		{"1s", all[:2], false, false, true},
+	} {
+		slowTo := func(ids ...string) []api.Fault { return []api.Fault{{Do: api.FaultSlow, To: ids, By: test.by}} }
+		n := &Network{Running: all, Voters: all, Leader: "alba", broken: map[[2]string]bool{}, impaired: map[string][]api.Fault{}}
+		n.judgeLinks([]api.Reach{{Impaired: slowTo("cora")}, {Impaired: slowTo("cora")},
+			{Impaired: slowTo("alba", "brava"), Unreachable: test.unreachable}})
+		got := [3]bool{n.CanLead("cora"), n.CanRecord("cora"), n.CutOff("cora")}
+		if want := [3]bool{test.canLead, test.canRecord, test.cutOff}; got != want {
+			t.Errorf("delay %s: can lead, can record, is cut off: got %v, want %v", test.by, got, want)
 		}
 	}
 }

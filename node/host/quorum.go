@@ -66,9 +66,9 @@ func (n *Network) Counts(id string) bool {
 	return n.machines[id].State != Waiting || n.surplus(id, n.Voters) >= 0
 }
 
-// surplus returns how many more of some voters a node reaches directly than a quorum needs.
+// surplus returns how many more of some voters a node reaches directly and in time than a quorum needs.
 func (n *Network) surplus(id string, voters []string) int {
-	return len(those(voters, func(voter string) bool { return n.connected(id, voter) })) - n.Quorum()
+	return len(those(voters, func(voter string) bool { return n.timely(id, voter) })) - n.Quorum()
 }
 
 func those(ids []string, keep func(string) bool) []string {
@@ -120,7 +120,7 @@ func (n *Network) Spares() int {
 // surelySurvives reports whether some crashes are too few to hit all nodes that could still lead after them.
 // A node without a link to the present leader misses entries, so it can vote, but not win.
 func (n *Network) surelySurvives(healthy []string, crashes int) bool {
-	couldLead := func(id string) bool { return n.connected(id, n.Leader) && n.surplus(id, healthy) >= crashes }
+	couldLead := func(id string) bool { return n.timely(id, n.Leader) && n.surplus(id, healthy) >= crashes }
 	return len(those(healthy, couldLead)) > crashes
 }
 

@@ -117,6 +117,8 @@ type Machine struct {
 	CutOff      bool     `json:"cut_off,omitempty"`     // it runs, but broken lines keep it from recording a move
 	Unreachable []string `json:"unreachable,omitempty"` // ids of the running capitals between which and this one messages do not arrive
 
+	SetAside []api.SetAside `json:"-"` // see api.Status.SetAside
+
 	Refuses  bool     `json:"-"` // it runs, but refuses the client's certificate, whose capital was expelled
 	Hangs    bool     `json:"-"` // it did not answer in time
 	Leader   string   `json:"-"` // id of the leader that this capital knows; "" if it knows none
@@ -359,7 +361,7 @@ func (c *Client) askMachine(ctx context.Context, p Peer) Machine {
 	}
 	x.Name, x.Role, x.PID, x.Data, x.History = a.Name, a.Role, a.PID, a.Data, a.History
 	x.State, x.AppliedIndex, x.Sequence, x.StateHash = strings.ToLower(a.State), a.AppliedIndex, a.Sequence, a.StateHash
-	x.hashGo127 = a.StateHashGo127
+	x.hashGo127, x.SetAside = a.StateHashGo127, a.SetAside
 	x.API, x.Raft, x.Leader, x.RaftTerm, x.voters, x.unsaved = a.API, a.Raft, a.Leader, a.RaftTerm, a.Voters, a.Unsaved
 	x.Version, x.CertificateUntil = a.Version, a.CertificateUntil
 	if a.CertificateUntil != 0 { // the first release does not say when its certificate ends

@@ -49,7 +49,20 @@ func (s *Session) ImpairedText(n *host.Network) (lines string) {
 	if lines == "" {
 		return ""
 	}
+	if slow := SlowLinks(n); len(slow) > 0 {
+		lines += text.OneLine("Too slow for Raft's elections and heartbeats, but not broken: "+LinksText(slow)) + ".\n"
+	}
 	return lines + Paragraph(s.once(toHeal, "To clear these faults, "+s.howToHeal()))
+}
+
+// SlowLinks returns the links that pass moves, but do not count toward a leader's quorum, in both directions.
+func SlowLinks(n *host.Network) (links [][2]string) {
+	for _, from := range n.Running {
+		for _, to := range n.TooSlow(from) {
+			links = append(links, [2]string{from, to})
+		}
+	}
+	return links
 }
 
 // LinksText lists directed links. Two that run both ways between the same capitals are one item.

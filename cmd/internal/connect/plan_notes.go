@@ -43,6 +43,8 @@ func nodeNote(n *host.Network, id string) string {
 		return "now expelled"
 	case slices.Contains(n.Down, id):
 		return "its node is not responding"
+	case len(n.TooSlow(id)) > 0 && !n.ReachesQuorum(id):
+		return "its node is timing out on a slow link"
 	case !n.CutOff(id):
 		return ""
 	case slices.ContainsFunc(n.Impaired(id), isSlow):

@@ -90,6 +90,10 @@ func transferLeadership(ctx context.Context, c *cli.Context, s *connect.Session,
 		return none, fmt.Errorf("%s's node cannot become leader, because it cannot reach %s. %s",
 			to, console.And(n.Unreachable(to)), s.LineAdvice(n))
 	}
+	if slow := n.TooSlow(to); len(slow) > 0 && n.Counts(to) && (!n.CanLead(to) || slices.Contains(slow, n.Leader)) {
+		return none, fmt.Errorf("%s's node cannot become leader, because its links to %s are too slow.\n%s",
+			to, console.And(slow), s.ImpairedText(n))
+	}
 	a, err := s.MakeLeader(ctx, to)
 	_, isDown := errors.AsType[*host.InputError](err)
 	switch {

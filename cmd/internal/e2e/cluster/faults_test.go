@@ -224,3 +224,18 @@ func TestRestartKeepsTheLogLevel(t *testing.T) {
 		}
 	}
 }
+
+func TestASlowFollowerIsNotCutOff(t *testing.T) {
+	t.Parallel()
+	m := harness.UpDetached(t, "north", "south", "isle")
+	m.Want(0, "chair north")
+	const slow = "Too slow for Raft's elections and heartbeats"
+	told := m.Want(0, "slow isle --by 300ms", slow) + m.Want(0, "status") + m.Want(0, "status --json")
+	m.Want(0, "say late --as isle")
+	for _, wrong := range []string{"cut-off", "cut_off", "unreachable", "Broken links", "Cannot reach a quorum"} {
+		if strings.Contains(told, wrong) {
+			t.Errorf("isle has committed a move, but the output has %q: %s", wrong, told)
+		}
+	}
+	m.Want(3, "chair isle", "too slow")
+}
