@@ -211,9 +211,11 @@ func TestRestoreWithoutOneCapital(t *testing.T) {
 	}
 	newcomer := *configs[1]
 	newcomer.Capital = "oslo"
-	_, err := host.Restore([]*host.Config{&newcomer}, configs[1].DataFolder(), host.RestoreOptions{})
-	if err == nil || !strings.Contains(err.Error(), "Move its directory "+newcomer.Folder()+" out of") {
-		t.Errorf("Restore of oslo, which is not in the record, returned %v; want an error that names its folder", err)
+	second := *configs[2]
+	second.Capital = "rome"
+	_, err := host.Restore([]*host.Config{&newcomer, &second}, configs[1].DataFolder(), host.RestoreOptions{})
+	if err == nil || !strings.Contains(err.Error(), "Move their directories ("+newcomer.Folder()+", "+second.Folder()+") out of") {
+		t.Errorf("Restore of oslo and rome, which are not in the record, returned %v; want an error that names both folders", err)
 	}
 	// The source is london's folder, but Restore must find the longer record in moscow's folder.
 	done := restore(t, configs, configs[1].DataFolder(), host.RestoreOptions{Without: without})

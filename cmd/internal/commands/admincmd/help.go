@@ -7,7 +7,7 @@ Examples:
   parley backup -o talks.backup
   parley backup -o talks.backup --local --at kyiv
 
-The backup has no keys. Keep a private copy of each member's signing.key, too.
+The backup has no keys. Keep a private copy of each member's signing.key.
 
 Without --force, an existing backup is never replaced by one that has fewer
 moves or is from another cluster.

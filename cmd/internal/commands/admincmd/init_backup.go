@@ -108,8 +108,9 @@ func stepsToNewCluster(e *console.Env, source, folder string) string {
 		"2. Copy the old signing.key of %s to each one's new directory.\n"+
 		"3. Restore the record: %s\n"+
 		"4. Start the nodes: %s\n"+
-		"If signing keys are lost too, add --force in step 3. The record and the agreed terms can then be read, "+
-		"but a capital without its key cannot make moves. Step 3 says whether the others can expel and readmit it",
+		"If signing keys are lost too, add --force in step 3. The record and the agreed\n"+
+		"terms can then be read, but a capital without its key cannot make moves.\n"+
+		"Step 3 says whether the others can expel and readmit it",
 		advice.LineOn("init", from, "-o", advice.File(folder)), cmp.Or(who, "the capitals"),
 		advice.LineOn("restore", source, data...), advice.LineOn("up", "", append(data, "--detach")...))
 }
