@@ -3,6 +3,7 @@ package report
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -44,6 +45,9 @@ func Machines(run *Run) []Line {
 	say("%s, %s%s in %.1f s of Raft time. At the end, %s.",
 		nodes, text.Count(r.Raft.Elections, "election"), messages, r.RaftTime.Seconds(), leader)
 	say("%s.", moves)
+	if slowest := w.slowest(r); slowest != nil {
+		say("Slowest: %s.", strings.Join(slowest, ", "))
+	}
 	for _, x := range r.Waits {
 		if line := w.waited(&x); line != "" {
 			say("%s", line)

@@ -94,12 +94,18 @@ func (p *Linter) lintSeconds(f syntax.Value) {
 				p.Warn(v, warning, "commits", "within", model.Commit, *e.Within)
 				return
 			}
-			if gap := p.sinceOutage(e.At); e.Leader != "" && isSeconds(gap) {
+			if gap := p.sinceOutage(e.At); expectsLeader(&e) && isSeconds(gap) {
 				p.Warn(v, warning, "elections", "at", model.Failover, gap)
 				return
 			}
 		}
 	}
+}
+
+// expectsLeader reports whether a claim needs a leader, in any of its spellings.
+func expectsLeader(e *model.Expectation) bool {
+	hasRole := e.Raft != nil && slices.Equal(e.Raft.Roles, []string{"leader"})
+	return e.Leader != "" || e.NoLeader && e.Not || hasRole && !e.Not
 }
 
 func isSeconds(d terms.Duration) bool { return 0 < d && d < terms.Minute }

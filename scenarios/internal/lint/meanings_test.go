@@ -1,9 +1,11 @@
 package lint_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/internal/testutil"
 )
 
@@ -20,6 +22,30 @@ func TestWithinThatEndsBeforeTheProposal(t *testing.T) {
 		got := testutil.ProblemsOfTruce("format: 2", "5d", "day 5", rest)
 		if strings.Contains(got, `ends before "truce" is proposed`) != isTold || !isTold && got != "" {
 			t.Errorf("%s: got %q", rest, got)
+		}
+	}
+}
+
+func TestSecondsThatSeemToLimitTheNodes(t *testing.T) {
+	const crash, failover = "  - {at: 10s, crash: leader}\nexpect: ", "add {slowest: failover, under: 3s}"
+	for rest, want := range map[string]string{
+		crash + "[{at: 13s, leader: [north, south]}]":                      failover,
+		crash + "[{at: 13s, leader: none, not: true}]":                     failover,
+		crash + "[{at: 13s, node: south, role: leader}]":                   failover,
+		crash + "[{recorded: say, within: 20s}]":                           "add {slowest: commit, under: 20s}",
+		crash + "[{at: 70s, leader: south}]":                               "",
+		crash + "[{at: 9s, leader: north}]":                                "",
+		crash + "[{at: 13s, leader: none}]":                                "",
+		crash + "[{at: 13s, leader: south}, {slowest: commit, under: 1s}]": "",
+		"  - {at: 10s, chair: south}\nexpect: [{at: 13s, leader: south}]":  "",
+	} {
+		s, err := scenarios.Parse("test.yaml", []byte("format: 2\ncapitals: [north, south, isle]\nscript:\n"+rest))
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := fmt.Sprint(s.Warnings)
+		if !strings.Contains(got, want) || strings.Contains(got, "slowest") != (want != "") {
+			t.Errorf("%s: got %s, want %q", rest, got, want)
 		}
 	}
 }

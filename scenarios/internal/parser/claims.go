@@ -132,10 +132,11 @@ func (p *Parser) claims(v syntax.Value) (all []model.Expectation) {
 // claimOnNodes reads a claim with "node". Its "not" belongs to each node, so with everyone it means nobody.
 func (p *Parser) claimOnNodes(v syntax.Value) model.Expectation {
 	part := p.claim(v.Lacking("node", "at"))
-	if slices.ContainsFunc(part.Leaves(), func(x model.Expectation) bool { return x.Raft != nil }) {
+	takesNode := func(x model.Expectation) bool { return x.Raft != nil && x.Raft.Slowest == "" }
+	if slices.ContainsFunc(part.Leaves(), takesNode) {
 		p.Reject(v.At("node").AtKey(), `a condition about Raft needs its own "node"; move "node" into each condition`)
 	} else if part.AboutNodes() {
-		p.Reject(v.At("node").AtKey(), `"node" cannot be combined with "leader", "elections" or a nested "node"; remove it`)
+		p.Reject(v.At("node").AtKey(), `"node" cannot be combined with "leader", "elections", "slowest" or a nested "node"; remove it`)
 	}
 	return model.Expectation{Nodes: p.nodes(v.At("node")), All: []model.Expectation{part}}
 }

@@ -32,10 +32,27 @@ func TestMistakesInRaftTests(t *testing.T) {
 		"expect: [{node: south, logs: equal}]":               "at least two nodes",
 		"expect: [{node: south, term: 2}]":                   "raft_term: 2",
 		"expect: [{node: south, any: [{role: leader}]}]":     `its own "node"`,
+		"expect: [{slowest: failover}]":                      "needs a limit",
+		"expect: [{slowest: election, under: 1s}]":           "available: failover, commit",
+		"expect: [{slowest: commit, under: 61s}]":            "expected a duration from 1ms to",
+		"expect: [{leader: [south, isle], within: 2s}]":      "{slowest: failover",
+		"script: [{when: {slowest: commit}, crash: south}]":  `cannot wait for "slowest"`,
 		"expect: [{role: chief}]":                            "unknown Raft role",
 	} {
 		if _, err := parser.Parse("test.yaml", []byte(threeNodes+text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want an error with %q", text, err, want)
+		}
+	}
+}
+
+func TestATermOrAPlanCanBeNamedSlowest(t *testing.T) {
+	for _, text := range []string{
+		"script: [{propose: truce, terms: {slowest: convoy}, by: north}]\nexpect: [{slowest: convoy}]",
+		"script: [{propose: slowest, by: north}]\nexpect: [{slowest: open}]",
+		"script: [{propose: under, by: north}]\nexpect: [{under: open}]",
+	} {
+		if s, err := parser.Parse("test.yaml", []byte(threeNodes+text)); err != nil || s.BoundsRaftTime() {
+			t.Errorf("%s: want an expectation about the plan, got the error %v", text, err)
 		}
 	}
 }

@@ -13,8 +13,8 @@ import (
 )
 
 func TestTheSheetFitsAPageAndNamesEachStep(t *testing.T) {
-	if rows := strings.Count(message.Sheet, "\n"); rows > 72 {
-		t.Errorf("%d lines, want at most 72", rows)
+	if rows := strings.Count(message.Sheet, "\n"); rows > 74 {
+		t.Errorf("%d lines, want at most 74", rows)
 	}
 	if wide := regexp.MustCompile(`.{81,}`).FindString(message.Sheet); wide != "" {
 		t.Errorf("more than 80 columns: %s", wide)

@@ -136,7 +136,7 @@ func TestElectionStepByStep(t *testing.T) {
 		"London would vote for Moscow: Moscow's last entry (term 3) is newer than its own (term 2). →",
 		"Moscow starts term 5 as a candidate",
 		"London votes for Moscow: Moscow's last entry (term 3) is newer than its own (term 2). →",
-		"Moscow's node is elected leader (Raft term 5).",
+		"Moscow's node is elected leader (Raft term 5), after ",
 		"Moscow's commit index rises to 7: after ",
 	} {
 		i := slices.IndexFunc(steps, func(s string) bool { return strings.HasPrefix(s, want) })

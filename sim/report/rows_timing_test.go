@@ -1,0 +1,94 @@
+package report_test
+
+import (
+	"bytes"
+	"encoding/json"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+const (
+	threeNodesAnd = "format: 2\ncapitals: [a, b, c]\nscript: "
+	racesACrash   = "[{at: 5s, crash: leader, settle: false}, {at: 5s, say: Hello, by: c}]"
+	followsACrash = "[{at: 5s, crash: leader}, {at: 5s, say: Hello, by: c}]"
+	limitsBoth    = "\nexpect: [{slowest: failover, under: 1ms}, {slowest: commit, under: 1ms}]"
+)
+
+func TestEachViewShowsTheTimesOfARun(t *testing.T) {
+	run := playOnMachines(t, threeNodesAnd+racesACrash)
+	failover, commit := sim.Seconds(run.Report.Failovers[0].Took), sim.Seconds(run.Report.Commits[0].Took)
+	both := "failover " + failover + " · commit " + commit + " (C's statement)"
+	const clock = "in Raft time, with a timeout of 1 s; a cluster's is 550 ms"
+	wide := report.Options{Width: 200}
+	for got, wants := range map[string][]string{
+		text(t, run, wide):  {"term 2 ─", "term 3, after " + failover, "Slowest " + both, clock},
+		story(t, run, wide): {"(Raft term 2).", "(Raft term 3), after " + failover + " of Raft time.", both + ", " + clock},
+	} {
+		for _, want := range wants {
+			if !strings.Contains(got, want) {
+				t.Errorf("want %q in\n%s", want, got)
+			}
+		}
+	}
+	run.Report.On = string(sim.Cluster)
+	run.Scenario.Expect = playOnMachines(t, threeNodesAnd+racesACrash+limitsBoth).Scenario.Expect
+	if got := text(t, run, wide); !strings.Contains(got, "in real time, with a timeout of 550 ms") {
+		t.Errorf("want the timeout of a cluster in\n%s", got)
+	}
+}
+
+func TestALimitReplacesTheTimeLineWithTheSlowestRow(t *testing.T) {
+	for _, expect := range []string{"", limitsBoth} {
+		run := playOnMachines(t, threeNodesAnd+followsACrash+expect)
+		got, hasLimit := text(t, run, report.Options{}), expect != ""
+		hasLine, hasRow := strings.Contains(got, "\nTime "), strings.Contains(got, "\nSlowest ")
+		if hasLine == hasLimit || hasRow != hasLimit || (report.Remarks(run) == nil) != hasLimit {
+			t.Errorf("with %q: got the remarks %q and\n%s", expect, report.Remarks(run), got)
+		}
+	}
+}
+
+func TestAFailedLimitSaysWhatWasMeasured(t *testing.T) {
+	for script, want := range map[string]string{
+		"[{at: day 2, crash: c}]":               "there was no failover to measure",
+		"[{at: day 2, crash: [a, b]}]":          "a failover that began on day 2 00:00 has not ended",
+		"[{at: day 2, crash: [a, b], for: 3d}]": "a failover that began on day 2 00:00 lasted until day 5",
+		"[{at: day 2, say: Hello, by: c}]":      "a commit (C's statement) that began on day 2 00:00 took 0.0",
+
+		"[{at: day 2, crash: [a, b]}, {at: day 2, restart: everything}]": "a failover that began on day 2 00:00 waited for a repair",
+	} {
+		got := text(t, playOnMachines(t, threeNodesAnd+script+limitsBoth), report.Options{Width: 200})
+		if !strings.Contains(got, want) {
+			t.Errorf("want %q in\n%s", want, got)
+		}
+	}
+}
+
+func TestJSONHasTheSlowestTimes(t *testing.T) {
+	run := playOnMachines(t, threeNodesAnd+"[{at: 1h, say: Hello, by: c}, {at: 2h, crash: [a, b]}]")
+	read := func() map[string]map[string]*float64 {
+		var out bytes.Buffer
+		var got struct {
+			Slowest map[string]map[string]*float64 `json:"slowest"`
+		}
+		if err := writeJSON(&out, []report.Run{*run}); err != nil {
+			t.Fatal(err)
+		}
+		if err := json.Unmarshal(out.Bytes(), &got); err != nil {
+			t.Fatal(err)
+		}
+		return got.Slowest
+	}
+	got, want := read(), float64(run.Report.Commits[0].Took.Milliseconds())/1000
+	failover, isListed := got["failover"]["raft_seconds"]
+	if commit := got["commit"]["raft_seconds"]; !isListed || failover != nil || commit == nil || *commit != want {
+		t.Errorf("got %v, want null for the failover and %g for the commit", got, want)
+	}
+	run.NoMachines = true
+	if got := read(); got != nil {
+		t.Errorf("without the nodes: got %v", got)
+	}
+}
