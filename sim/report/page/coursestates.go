@@ -6,9 +6,11 @@ import (
 	"maps"
 	"slices"
 	"sort"
+	"time"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
 )
 
 // timeAt returns the scenario time at a Raft time.
@@ -33,6 +35,7 @@ func (p *plotter) canRecord(c int, t float64) bool {
 // addLeaders adds a span for each Raft term in which a node has led.
 func (p *plotter) addLeaders() {
 	leads := map[int]int{} // by capital: the index of its span
+	took := p.electionTimes()
 	for _, r := range p.run.Roles {
 		c, at := int(r[1]), p.timeAt(r[0])
 		order := p.orderAt(r[0])
@@ -43,10 +46,24 @@ func (p *plotter) addLeaders() {
 		if r[2] == roleCode("Leader") {
 			leads[c] = len(p.Spans)
 			words := []string{fmt.Sprintf("Raft leader, term %d", int(r[3])), "Raft leader"}
+			if after := took[uint64(r[3])]; after > 0 {
+				words = slices.Insert(words, 0, words[0]+", after "+sim.Seconds(after))
+			}
 			p.Spans = append(p.Spans, span{Kind: spanLeader, From: at, To: max(at, p.run.EndsAt), Open: true,
 				FromOrder: order, Lanes: []int{c}, Words: words})
 		}
 	}
+}
+
+// electionTimes returns the Raft time that each election took, by Raft term: see [sim.Item.After].
+func (p *plotter) electionTimes() map[uint64]time.Duration {
+	took := map[uint64]time.Duration{}
+	for i := range p.run.Steps {
+		if it := p.run.Steps[i].item; it != nil && it.Kind == sim.ItemElection {
+			took[it.RaftTerm] = it.After
+		}
+	}
+	return took
 }
 
 // states turns what is true at one time after another into spans.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/report/page/browser"
 )
@@ -126,7 +127,7 @@ func inversionsIn(run *Run) string {
 			}
 		}
 		for _, s := range f.Course.Spans {
-			isElection := step.item.RaftTerm > 0 && s.Words[0] == fmt.Sprint("Raft leader, term ", step.item.RaftTerm)
+			isElection := step.item.RaftTerm > 0 && slices.Contains(s.Words, fmt.Sprint("Raft leader, term ", step.item.RaftTerm))
 			isProposal := step.Verb == "propose" && step.Kind == "move" && s.Plan == step.Plan && s.Kind == "open"
 			switch end := slices.Index(s.Told, step.ID); {
 			case end >= 0:
@@ -298,5 +299,19 @@ func TestThePlayerHidesNoPartOfTheNetwork(t *testing.T) {
 		document.querySelector(".play").getBoundingClientRect().top`
 	if px := browser.Eval[float64](p, hidden); px > 0 {
 		t.Errorf("the player hides %.0f px of the network diagram", px)
+	}
+}
+
+func TestTheTimelineHasTheTimeOfAnElection(t *testing.T) {
+	run := play(t, "crash.yaml", []byte("format: 2\ncapitals: [a, b, c]\nscript: [{at: day 2, crash: leader}]"))
+	var got []string
+	for _, s := range filmOf(run).Course.Spans {
+		if s.Kind == spanLeader {
+			got = append(got, s.Words[0])
+		}
+	}
+	want := []string{"Raft leader, term 2", "Raft leader, term 3, after " + sim.Seconds(run.Report.Failovers[0].Took)}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
