@@ -4,7 +4,7 @@
 import { and, h, patch, put, setText } from "./dom.js";
 import { widthOf } from "./labels.js";
 import { at, indexRow, logRow, termClass } from "./logrows.js";
-import { DOWN } from "./model.js";
+import { DOWN, STARTING } from "./model.js";
 import { FEW } from "./network.js";
 
 const BOX = 36; // px, with the space between boxes
@@ -146,6 +146,7 @@ export class Logs {
 
   /** status says what a machine is. It names a snapshot that ends before the first index in view. */
   status({ role, does, term, commit, snapshot, noVote }, first) {
+    if (role === STARTING) return does;
     return [does, (term > 0 || role !== DOWN) && `term ${term}`, this.exact && role !== DOWN && `commit ${commit}`,
       noVote && role !== DOWN && "cannot vote yet",
       snapshot > 0 && snapshot < first && `snapshot to ${snapshot}`].filter(Boolean).join(" · ");

@@ -9,8 +9,8 @@ import { Axis } from "./axis.js";
 import { hasFault } from "./signs.js";
 
 // The roles of a machine. One that only asks for pre-votes is no candidate yet.
-export const DOWN = 0, FOLLOWER = 1, CANDIDATE = 2, LEADER = 3, ASKS_ONLY = 4, EXPELLED = 5;
-const ROLES = ["down", "follower", "candidate", "leader", "pre-vote", "expelled"];
+export const DOWN = 0, FOLLOWER = 1, CANDIDATE = 2, LEADER = 3, ASKS_ONLY = 4, EXPELLED = 5, STARTING = 6;
+const ROLES = ["down", "follower", "candidate", "leader", "pre-vote", "expelled", "starting"];
 
 // The kinds of messages.
 export const HEARTBEAT = 0, COMMIT = 1, APPEND = 2, PREVOTE = 3, VOTE = 4, TIMEOUT = 5, SNAPSHOT = 6, CALL = 7;

@@ -3,8 +3,11 @@
 
 import { and, h, put, s, setText } from "./dom.js";
 import { LEAST, crosses, boxOf, keepApart, widthOf } from "./labels.js";
-import { ASKS_ONLY, CANDIDATE, DOWN, EXPELLED, LEADER } from "./model.js";
+import { ASKS_ONLY, CANDIDATE, DOWN, EXPELLED, LEADER, STARTING } from "./model.js";
 import { faultSign, kindOf, legendOf } from "./signs.js";
+
+/** @param {number} role */
+const isAbsent = (role) => role === DOWN || role === EXPELLED || role === STARTING;
 
 const SIZE = 420; // the machines are drawn in a square of this size
 const CENTRE = SIZE / 2;
@@ -127,7 +130,7 @@ export class Network {
       if (role === EXPELLED) classes.push("expelled");
       if (role === CANDIDATE || role === ASKS_ONLY) classes.push("candidate");
       if (role === LEADER) classes.push(c === leader ? "leader" : "deposed");
-      if (voteless.includes(c)) classes.push("voteless");
+      if (voteless.includes(c) || role === STARTING) classes.push("voteless");
       const follows = !run.votes(c, t) && reach?.record.includes(c); // reach.majority has only voters
       if (reach && !reach.majority.includes(c) && !follows) classes.push(reach.record.includes(c) ? "relayed" : "apart");
       this.nodes[c].g.setAttribute("class", classes.join(" "));
@@ -179,7 +182,7 @@ export class Network {
     const all = [];
     for (let a = 0; a < n; a++) {
       for (let b = a + 1; b < n; b++) {
-        if ([a, b].some((c) => roles[c][0] === DOWN || roles[c][0] === EXPELLED) || bad.has(a * 1000 + b)) continue;
+        if ([a, b].some((c) => isAbsent(roles[c][0])) || bad.has(a * 1000 + b)) continue;
         const leads = a === leader || b === leader;
         if (n > FEW && !leads) continue;
         const [p, q] = [this.places[a], this.places[b]];
@@ -241,13 +244,15 @@ export class Network {
     if (down.length) parts.push(`${and(down)} ${down.length === 1 ? "is" : "are"} ${run.live ? "not responding" : "down"}.`);
     const expelled = roles.flatMap(([role], c) => (role === EXPELLED ? [run.name(c)] : []));
     if (expelled.length) parts.push(`${and(expelled)} ${expelled.length === 1 ? "is" : "are"} expelled.`);
+    const starting = roles.flatMap(([role], c) => (role === STARTING ? [run.name(c)] : []));
+    if (starting.length) parts.push(`${and(starting)} ${starting.length === 1 ? "is" : "are"} starting.`);
     if (voteless.length) {
       parts.push(`${and(voteless.map((c) => run.name(c)))} cannot vote in Raft yet: ` +
         `on startup, a node must first verify that its record is complete.`);
     }
     if (reach) {
       const voters = run.capitals.filter((_, c) => run.votes(c, reach.t)).length;
-      const apart = run.capitals.flatMap((c, i) => (!reach.record.includes(i) && roles[i][0] !== DOWN && roles[i][0] !== EXPELLED ? [c.name] : []));
+      const apart = run.capitals.flatMap((c, i) => (!reach.record.includes(i) && !isAbsent(roles[i][0]) ? [c.name] : []));
       const relayed = run.capitals.flatMap((c, i) => (run.votes(i, reach.t) && reach.record.includes(i) && !reach.majority.includes(i) ? [c.name] : []));
       if (reach.blocked) parts.push(reach.blocked);
       else if (!reach.majority.length) parts.push(`No quorum: too few of the ${voters} voting nodes are connected. ` +

@@ -6,7 +6,7 @@ import { kindOf } from "../marks.js";
 import { when } from "../time.js";
 import { BAR, LINE, PLAIN } from "./blocks.js";
 import { FEW_ROWS } from "./folding.js";
-import { NAME_ABOVE, SIZE } from "./frame.js";
+import { NAME_ABOVE, SIZE, UNOBSERVED } from "./frame.js";
 import {
   GRIP, MARK, TRACK, TROUBLES, areSame, bandsOf, deadlinesOf, endsOf, extentOf, faultsOf,
   placesIn, rectOf, tracksOf,
@@ -82,8 +82,7 @@ export class Drawing {
 
     const phases = run.course.spans.filter((span) => span.plan && span.plan === frame.plan && frame.reaches(span.from));
     const decisions = phases.filter((span, i) => span.kind !== "open" && phases[i - 1]?.kind === "open");
-    this.hasUnobserved = run.live && !run.political && run.observedFrom >= 1000; // the axis has whole seconds
-    if (this.hasUnobserved) this.drawUnobserved();
+    if (frame.hasUnobserved) this.drawUnobserved();
     for (const lane of frame.lanes) this.drawLane(lane);
     for (const span of run.course.spans) this.drawDirections(span);
     const isOpenAt = (/** @type {number} */ at) => phases.some((span) => span.kind === "open" && (span.open || span.to === at));
@@ -184,7 +183,7 @@ export class Drawing {
     const box = { left: frame.left, right, top: frame.lanesTop, bottom: frame.lanesTop + 3 };
     this.shapes.push(s("rect.unobserved", rectOf(box)));
     const texts = ["Raft leader not observed", "not observed"];
-    this.label(RANK.usual - 1, "faint", frame.lanes.flatMap(({ y }) => within(box, y - 6, texts, true)));
+    this.label(RANK.usual - 1, "faint", within(box, frame.lanesTop + UNOBSERVED - 1, texts, false)); // it is about all nodes
   }
 
   /** @param {Lane} lane */
@@ -243,7 +242,7 @@ export class Drawing {
    */
   drawExpulsion(span, lane) {
     const box = this.place(span, lane, lane.y - 4, lane.y + 4);
-    this.shapes.push(s("rect.expelled", rectOf(box), this.titleOf(span, `${lane.name} is expelled`)));
+    this.shapes.push(s("rect.expelled", rectOf(box), this.titleOf(span, `${lane.name} is ${span.words[0]}`)));
     this.label(RANK.text, "expelled", within(box, lane.y - 12, span.words, false));
   }
 

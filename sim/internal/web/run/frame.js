@@ -25,6 +25,7 @@ const BESIDE_LOGS = 28; // px that the network diagram has beyond the rows of th
 const LEAST_NETWORK = 104; // px
 const HIGH_ROW = 34; // px: it has room for labels above its marks
 const LOWEST_ROW = 23; // px
+export const UNOBSERVED = 16; // px above the rows, for the line and the label of the time that was not observed
 
 export class Frame {
   /**
@@ -52,6 +53,8 @@ export class Frame {
     this.blocks = blocksOf(run, this, RULER);
     this.barTop = this.blocks.find((block) => block.plan === plan)?.bar.top ?? RULER;
     this.lanesTop = this.blocks.at(-1)?.bottom ?? RULER;
+
+    this.hasUnobserved = run.live && !run.political && run.observedFrom >= 1000; // the axis has whole seconds
 
     /** @type {Lane[]} */
     this.lanes = [];
@@ -91,7 +94,7 @@ export class Frame {
   placeLanes(run, rows, names, row) {
     const { width } = this;
     const above = this.namesAbove ? NAME_ABOVE + 13 : Math.min(row - MARK - 1, 27);
-    let bottom = this.lanesTop + Math.max(27 - above, 0);
+    let bottom = this.lanesTop + (this.hasUnobserved ? UNOBSERVED : 0) + Math.max(27 - above, 0);
     this.lanes = rows.map((capitals) => {
       const [capital] = capitals;
       const forms = labelsOf(run, capitals).map((text) => wrap(text, this.namesAbove ? width - SIGN : names - this.namesAt, PLAIN));

@@ -414,7 +414,8 @@
   var LEADER = 3;
   var ASKS_ONLY = 4;
   var EXPELLED = 5;
-  var ROLES = ["down", "follower", "candidate", "leader", "pre-vote", "expelled"];
+  var STARTING = 6;
+  var ROLES = ["down", "follower", "candidate", "leader", "pre-vote", "expelled", "starting"];
   var HEARTBEAT = 0;
   var COMMIT = 1;
   var APPEND = 2;
@@ -1162,6 +1163,7 @@
   }
 
   // sim/internal/web/network.js
+  var isAbsent = (role) => role === DOWN || role === EXPELLED || role === STARTING;
   var SIZE = 420;
   var CENTRE = SIZE / 2;
   var ABOVE = 6;
@@ -1280,7 +1282,7 @@
         if (role === EXPELLED) classes.push("expelled");
         if (role === CANDIDATE || role === ASKS_ONLY) classes.push("candidate");
         if (role === LEADER) classes.push(c === leader ? "leader" : "deposed");
-        if (voteless.includes(c)) classes.push("voteless");
+        if (voteless.includes(c) || role === STARTING) classes.push("voteless");
         const follows = !run.votes(c, t12) && reach?.record.includes(c);
         if (reach && !reach.majority.includes(c) && !follows) classes.push(reach.record.includes(c) ? "relayed" : "apart");
         this.nodes[c].g.setAttribute("class", classes.join(" "));
@@ -1334,7 +1336,7 @@
       const all = [];
       for (let a = 0; a < n; a++) {
         for (let b = a + 1; b < n; b++) {
-          if ([a, b].some((c) => roles[c][0] === DOWN || roles[c][0] === EXPELLED) || bad.has(a * 1e3 + b)) continue;
+          if ([a, b].some((c) => isAbsent(roles[c][0])) || bad.has(a * 1e3 + b)) continue;
           const leads = a === leader || b === leader;
           if (n > FEW && !leads) continue;
           const [p, q2] = [this.places[a], this.places[b]];
@@ -1392,12 +1394,14 @@
       if (down.length) parts.push(`${and(down)} ${down.length === 1 ? "is" : "are"} ${run.live ? "not responding" : "down"}.`);
       const expelled = roles.flatMap(([role], c) => role === EXPELLED ? [run.name(c)] : []);
       if (expelled.length) parts.push(`${and(expelled)} ${expelled.length === 1 ? "is" : "are"} expelled.`);
+      const starting = roles.flatMap(([role], c) => role === STARTING ? [run.name(c)] : []);
+      if (starting.length) parts.push(`${and(starting)} ${starting.length === 1 ? "is" : "are"} starting.`);
       if (voteless.length) {
         parts.push(`${and(voteless.map((c) => run.name(c)))} cannot vote in Raft yet: on startup, a node must first verify that its record is complete.`);
       }
       if (reach) {
         const voters = run.capitals.filter((_, c) => run.votes(c, reach.t)).length;
-        const apart = run.capitals.flatMap((c, i) => !reach.record.includes(i) && roles[i][0] !== DOWN && roles[i][0] !== EXPELLED ? [c.name] : []);
+        const apart = run.capitals.flatMap((c, i) => !reach.record.includes(i) && !isAbsent(roles[i][0]) ? [c.name] : []);
         const relayed = run.capitals.flatMap((c, i) => run.votes(i, reach.t) && reach.record.includes(i) && !reach.majority.includes(i) ? [c.name] : []);
         if (reach.blocked) parts.push(reach.blocked);
         else if (!reach.majority.length) parts.push(`No quorum: too few of the ${voters} voting nodes are connected. Moves cannot be committed.`);
@@ -1584,6 +1588,7 @@
     }
     /** status says what a machine is. It names a snapshot that ends before the first index in view. */
     status({ role, does, term, commit, snapshot, noVote }, first) {
+      if (role === STARTING) return does;
       return [
         does,
         (term > 0 || role !== DOWN) && `term ${term}`,
@@ -5435,6 +5440,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   var LEAST_NETWORK = 104;
   var HIGH_ROW = 34;
   var LOWEST_ROW = 23;
+  var UNOBSERVED2 = 16;
   var Frame = class _Frame {
     /**
      * @param {Run} run
@@ -5460,6 +5466,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.blocks = blocksOf(run, this, RULER);
       this.barTop = this.blocks.find((block) => block.plan === plan)?.bar.top ?? RULER;
       this.lanesTop = this.blocks.at(-1)?.bottom ?? RULER;
+      this.hasUnobserved = run.live && !run.political && run.observedFrom >= 1e3;
       this.lanes = [];
       this.height = 0;
       const room = innerHeight - taken - BELOW;
@@ -5494,7 +5501,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     placeLanes(run, rows, names, row2) {
       const { width } = this;
       const above = this.namesAbove ? NAME_ABOVE + 13 : Math.min(row2 - MARK - 1, 27);
-      let bottom = this.lanesTop + Math.max(27 - above, 0);
+      let bottom = this.lanesTop + (this.hasUnobserved ? UNOBSERVED2 : 0) + Math.max(27 - above, 0);
       this.lanes = rows.map((capitals) => {
         const [capital] = capitals;
         const forms = labelsOf(run, capitals).map((text) => wrap(text, this.namesAbove ? width - SIGN : names - this.namesAt, PLAIN));
@@ -6138,8 +6145,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.placement = new Placement(run, frame, (mark2) => this.rankOf(mark2));
       const phases = run.course.spans.filter((span) => span.plan && span.plan === frame.plan && frame.reaches(span.from));
       const decisions = phases.filter((span, i) => span.kind !== "open" && phases[i - 1]?.kind === "open");
-      this.hasUnobserved = run.live && !run.political && run.observedFrom >= 1e3;
-      if (this.hasUnobserved) this.drawUnobserved();
+      if (frame.hasUnobserved) this.drawUnobserved();
       for (const lane of frame.lanes) this.drawLane(lane);
       for (const span of run.course.spans) this.drawDirections(span);
       const isOpenAt = (at3) => phases.some((span) => span.kind === "open" && (span.open || span.to === at3));
@@ -6245,7 +6251,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const box = { left: frame.left, right, top: frame.lanesTop, bottom: frame.lanesTop + 3 };
       this.shapes.push(s("rect.unobserved", rectOf(box)));
       const texts = ["Raft leader not observed", "not observed"];
-      this.label(RANK.usual - 1, "faint", frame.lanes.flatMap(({ y }) => within(box, y - 6, texts, true)));
+      this.label(RANK.usual - 1, "faint", within(box, frame.lanesTop + UNOBSERVED2 - 1, texts, false));
     }
     /** @param {Lane} lane */
     drawLane(lane) {
@@ -6300,7 +6306,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      */
     drawExpulsion(span, lane) {
       const box = this.place(span, lane, lane.y - 4, lane.y + 4);
-      this.shapes.push(s("rect.expelled", rectOf(box), this.titleOf(span, `${lane.name} is expelled`)));
+      this.shapes.push(s("rect.expelled", rectOf(box), this.titleOf(span, `${lane.name} is ${span.words[0]}`)));
       this.label(RANK.text, "expelled", within(box, lane.y - 12, span.words, false));
     }
     /**
@@ -7967,10 +7973,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const opener = (word) => this.button("btn", `${word}…`, true, () => answer(word.toLowerCase()));
       const skip = this.button("link", "Skip to the next deadline", true, (key) => this.commands.run(key, { verb: "skip" }));
       const isOpen = plan.outcome === "open";
+      const forms = plan.outcome === "adopted" ? ["Object", "Veto"] : ["Object", "Veto", "Amend"];
       const replaced = textOf(this.view.run, plan)?.replaces;
       return [
         h("h2", {}, `${name}'s move `, h("span.sub", {}, `on ${plan.title} v${plan.version}`, !isOpen && `, ${plan.result}`)),
-        h("p.opts.even", {}, this.moveButton("Consent", "consent"), ["Object", "Veto", "Amend"].map(opener)),
+        h("p.opts.even", {}, this.moveButton("Consent", "consent"), forms.map(opener)),
         Boolean(replaced) && h("p.replaces", {}, `Replaces ${replaced}`),
         h("p.opts.apart", {}, propose, skip),
         // above the rows that an update can add or remove
