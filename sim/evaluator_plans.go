@@ -95,7 +95,7 @@ func (r judge) hasOutcome(e *scenarios.Expectation, p *terms.PlanView) bool {
 	if e.Allows(p.Outcome) {
 		return true
 	}
-	return !r.waits && e.Outcome == terms.Vetoed && veto.By(r.state.Charter(), p) != nil
+	return !r.waits && e.Outcome == terms.Vetoed && veto.By(r.state.BallotOf, p) != nil
 }
 
 // compareText compares the latest text of a plan with what an expectation says about its content. It

@@ -290,7 +290,7 @@ func (w Words) whyNotAdopted(p *account.Plan, failed []string) []Line {
 	for _, r := range v.Because {
 		f := cmp.Or(r.Facts, &terms.ReasonFacts{})
 		if f.Rule != nil {
-			rule = []Line{{Text: "The plan passes if " + w.Rule(*f.Rule) + ".", Kind: AboutRule}}
+			rule = []Line{{Text: "The plan passes if " + w.Rule(remainingRule(p, f.Rule)) + ".", Kind: AboutRule}}
 		}
 		switch {
 		case r.Kind == terms.ReasonNoQuorum:

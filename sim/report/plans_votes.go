@@ -84,7 +84,7 @@ func (w Words) voteCount(p *account.Plan) []string {
 	if rule.Kind == terms.RuleUnanimous && !countsSilence {
 		return []string{fmt.Sprintf("%d of the %s needed", consents, text.Count(len(answers), "consent"))}
 	}
-	return []string{count, "The plan passes if " + w.Rule(*rule) + "."}
+	return []string{count, "The plan passes if " + w.Rule(remainingRule(p, rule)) + "."}
 }
 
 // voteCells has the column VOTE. It is "none" for the answers that are not moves.

@@ -108,6 +108,9 @@ func (c *Captioner) caption(it *sim.Item, row rows.Row) Caption {
 		row.Effects = slices.Insert(row.Effects, 0, rows.Effect{Text: row.Fate})
 	}
 	shown := min(len(row.Effects), mostInCaption)
+	if x.move != nil && x.move.Verb == terms.VerbExpel { // the plans that it adopts come after the cancelled vetoes
+		shown = len(row.Effects)
+	}
 	for _, e := range row.Effects[shown:] {
 		x.Lines = append(x.Lines, Line{Text: text.OneLine(e.Text), Look: e.Look})
 	}

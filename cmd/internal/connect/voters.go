@@ -1,23 +1,22 @@
 package connect
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
 )
 
-// NeedsOf writes what a new plan needs in each stage of each procedure. If voting is not nil, it has the
-// procedures after a change of the voters.
-func NeedsOf(charter terms.Charter, voting []terms.Procedure) (lines []string) {
-	if voting != nil {
-		charter.Procedures = voting
-	}
-	words := report.WordsForCommands(&charter)
+// NeedsOf writes what a new plan needs in each stage of each procedure. Once the members have changed, the charter
+// must come from [terms.Charter.ForNewPlans].
+func NeedsOf(charter *terms.Charter) (lines []string) {
+	words := report.WordsForCommands(charter)
 	for _, p := range charter.Procedures {
 		for _, stage := range words.Needs(p.Name, nil) {
 			if len(charter.Procedures) > 1 {
@@ -30,16 +29,30 @@ func NeedsOf(charter terms.Charter, voting []terms.Procedure) (lines []string) {
 }
 
 // WouldNeed says what an open proposal to admit or expel a capital would do to the votes on new plans.
-func WouldNeed(charter terms.Charter, o *terms.MotionView) string {
+func WouldNeed(charter terms.Charter, list api.CapitalList, o *terms.MotionView) string {
 	if o.Voting == nil {
 		return "The voters would stay the same."
 	}
-	if o.Admit != nil {
+	expelled := slices.DeleteFunc(ExpelledOf(list.Capitals), func(id string) bool { return id == o.Capital })
+	if o.Admit == nil {
+		expelled = append(expelled, o.Capital)
+	} else {
 		isSubject := func(x terms.Capital) bool { return x.ID == o.Capital }
 		others := slices.DeleteFunc(slices.Clone(charter.Capitals), isSubject)
 		charter.Capitals = append(others, *o.Admit)
 	}
-	return report.Clean("New plans would need: " + strings.Join(NeedsOf(charter, o.Voting), "; ") + ".")
+	needs := NeedsOf(charter.ForNewPlans(&charter, o.Voting, expelled)) // with a change of the voters, the founding does not count
+	return report.Clean("New plans would need: " + strings.Join(needs, "; ") + ".")
+}
+
+// ExpelledOf returns the ids of the capitals that are expelled.
+func ExpelledOf(capitals []api.CapitalView) (ids []string) {
+	for _, x := range capitals {
+		if x.Expelled {
+			ids = append(ids, x.ID)
+		}
+	}
+	return ids
 }
 
 // MembersOf returns the ids of the capitals that are not expelled.
@@ -61,7 +74,22 @@ func (s *Session) LatestCapitals(ctx context.Context) api.CapitalList {
 	return list
 }
 
-// HasVote reports whether a capital is a member of any stage, or must consent to any term. For voting, see [NeedsOf].
+// preferLatest makes ReadCharter and TellRecord begin at the node with the longest record, because the first node
+// may be expelled or lagging. It changes nothing if the user has chosen the copy to read.
+func (s *Session) preferLatest(ctx context.Context) {
+	s.latest = nil
+	if s.At != "" || s.Consistency == node.Local || s.fromDisk != nil || len(s.Peers) < 2 {
+		return
+	}
+	ahead, _ := s.FurthestNode(ctx)
+	i := slices.IndexFunc(s.Peers, func(p host.Peer) bool { return p.Capital == ahead.ID })
+	s.latest = s.Interfaces(slices.Concat(s.Peers[i:], s.Peers[:i])...)
+}
+
+// latestReader returns the client that preferLatest has chosen, or else the usual one.
+func (s *Session) latestReader() *api.Client { return cmp.Or(s.latest, s.Reader) }
+
+// HasVote reports whether a capital is a member of any stage, or must consent to any term. For voting, see [terms.State.Voting].
 func HasVote(charter *terms.Charter, voting []terms.Procedure, id string) bool {
 	if voting == nil {
 		voting = charter.Procedures

@@ -48,10 +48,12 @@ func CheckResume(conference *host.Conference, names *inputs.Source, isSet func(f
 
 // presentNeeds says what a new plan needs by the longest record, in which the voters may have changed.
 func presentNeeds(conference *host.Conference) []string {
-	needs, longest := connect.NeedsOf(*conference.Charter, nil), uint64(0)
+	needs, longest := connect.NeedsOf(conference.Charter), uint64(0)
 	for _, config := range conference.Configs {
 		if stored, err := config.Record(); err == nil && stored.Info.Sequence > longest {
-			needs = connect.NeedsOf(*stored.State.Charter(), stored.State.Voting())
+			state := stored.State
+			expelled := console.Those(console.CapitalIDs(state.Charter()), state.IsExpelled)
+			needs = connect.NeedsOf(state.Charter().ForNewPlans(conference.Charter, state.Voting(), expelled))
 			longest = stored.Info.Sequence
 		}
 	}

@@ -228,7 +228,7 @@ func (p *plotter) observed(t float64, role map[int]float64, cut []link) (all []s
 	for c := range p.run.Capitals {
 		s := span{Kind: spanStalled, Lanes: []int{c}}
 		switch code, isKnown := role[c]; {
-		case !isKnown || code == expelledRole:
+		case !isKnown || code == expelledRole || code == startingRole:
 			continue
 		case code == 0:
 			s.Kind, s.Words = string(scenarios.FaultCrash), []string{"not responding"}

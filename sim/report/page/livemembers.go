@@ -5,10 +5,18 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // expelledRole is the role of a node that no longer counts, whether it runs or not. See roleCode.
 const expelledRole = 5
+
+// startingRole is the role of a node between its admission and its first answer, for at most startTime.
+const (
+	startingRole = 6
+	startTime    = 30 * time.Second
+)
 
 // liveMembers has the places of capitals. It is the zero value before the first call of SetMembers.
 type liveMembers struct{ voters, expelled []int }
@@ -32,7 +40,7 @@ func (l *Live) showMembers(voters, expelled []string, at time.Time) {
 	for _, c := range now.expelled {
 		if !slices.Contains(before.expelled, c) {
 			part.Roles = append(part.Roles, [4]float64{millis(t), float64(c), expelledRole, float64(l.machines[c].RaftTerm)})
-			l.machines[c], l.heard[c] = Machine{}, false
+			l.machines[c], l.heard[c], l.starting[c] = Machine{}, false, false
 		}
 	}
 	if slices.Contains(l.heard, true) { // otherwise it would say that nobody can record
@@ -90,17 +98,60 @@ func (l *Live) needs() (first []string, later []laterNeeds) {
 	if len(l.charter.Procedures) != 1 {
 		return nil, nil
 	}
-	name := l.charter.Procedures[0].Name
+	name, words := l.charter.Procedures[0].Name, l.words()
+	first = words.Needs(name, nil)
 	for i := range l.entries {
-		result := &l.entries[i].Result
-		for _, e := range result.Events {
-			if e.Facts != nil && e.Facts.Voting != nil {
-				plan := &terms.PlanView{Procedure: name, Voting: &(*e.Facts.Voting)[0]}
-				later = append(later, laterNeeds{result.Sequence, l.words().NeedsOf(plan)})
-			}
+		e := &l.entries[i]
+		words.Take(e)
+		if e.Move.Verb == terms.VerbCharter && !e.Result.Refused { // the page's charter can have later weights
+			first = words.Needs(name, nil)
+		} else if hasEvent(e, terms.EventAdmitted, terms.EventExpelled, terms.EventSeated) {
+			later = append(later, laterNeeds{e.Result.Sequence, words.Needs(name, nil)})
 		}
 	}
-	return l.words().Needs(name, nil), later
+	return first, later
+}
+
+func hasEvent(e *terms.Entry, kinds ...terms.EventKind) bool {
+	return slices.ContainsFunc(e.Result.Events, func(x terms.Event) bool { return slices.Contains(kinds, x.Kind) })
+}
+
+// isStarting reports whether a capital was admitted a moment ago, and its node has not answered yet.
+func (l *Live) isStarting(c int, at time.Time) bool {
+	if l.heard[c] && !l.starting[c] {
+		return false
+	}
+	for i := len(l.entries) - 1; i >= 0 && at.Sub(l.entries[i].Move.Time.Time()) < startTime; i-- {
+		if e := &l.entries[i]; hasEvent(e, terms.EventAdmitted) && e.Move.Admit.ID == l.capitals[c].ID {
+			return true
+		}
+	}
+	return false
+}
+
+// showStarting gives a node its first role.
+func (l *Live) showStarting(c int, at time.Time) {
+	if l.starting[c] {
+		return
+	}
+	l.starting[c], l.heard[c] = true, true
+	t := l.raftTime(at)
+	l.add(t, nil, &happenings{Roles: [][4]float64{{millis(t), float64(c), startingRole, 0}}})
+}
+
+// expulsionLabels names the plans that an expulsion has adopted. The longest label comes first.
+func (l *Live) expulsionLabels(e *terms.Entry) []string {
+	var adopted []string
+	_, events := e.SplitEvents()
+	for _, x := range events {
+		if x.Kind == terms.EventDecided && x.Detail == string(terms.Adopted) {
+			adopted = append(adopted, report.Clean(l.politics.words.Plan(x.Plan)))
+		}
+	}
+	if adopted == nil {
+		return []string{"expelled"}
+	}
+	return []string{"expelled; adopts " + text.Join(adopted, "and"), "expelled"}
 }
 
 // addExpulsions adds a span for each time in which a capital is expelled. Call it after addPlans.
@@ -111,7 +162,7 @@ func (l *Live) addExpulsions(p *plotter) {
 			switch e.Kind {
 			case terms.EventExpelled:
 				open[e.Capitals[0]] = len(p.Spans)
-				p.Spans = append(p.Spans, span{Kind: spanExpelled, Lanes: l.placesOf(e.Capitals), Words: []string{"expelled"},
+				p.Spans = append(p.Spans, span{Kind: spanExpelled, Lanes: l.placesOf(e.Capitals), Words: l.expulsionLabels(&l.entries[i]),
 					From: int64(e.Time), FromOrder: p.entryOrders[i], To: p.run.EndsAt, Open: true})
 			case terms.EventAdmitted:
 				if at, wasExpelled := open[e.Capitals[0]]; wasExpelled {

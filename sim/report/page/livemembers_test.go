@@ -2,12 +2,15 @@ package page
 
 import (
 	"fmt"
+	"net/http"
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/teaching/panel"
 	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 
@@ -99,5 +102,84 @@ func TestLivePageKnowsAVoteThatAnExpulsionCancelled(t *testing.T) {
 	told := fmt.Sprintf("%+v", l.parts[len(l.parts)-1])
 	if !strings.Contains(told, "vote cancelled by its expulsion") || strings.Contains(told, "No votes have been") {
 		t.Errorf("want that North's consent was cancelled: %s", told)
+	}
+}
+
+// afterExpulsion returns a page on which Isle's expulsion has adopted three vetoed plans, and Rome is admitted.
+func afterExpulsion(t *testing.T) (*Live, time.Time) {
+	const file = "format: 2\ncapitals: [north, south, isle]\nprocedure: {rule: majority, veto: [isle]}\nscript: [{propose: truce, by: north}]"
+	run := play(t, "three.yaml", []byte(file))
+	charter := &run.Scenario.Charter
+	l, state := NewLive(charter), terms.New(terms.Options{})
+	move := func(m terms.Move, by ...string) {
+		for _, id := range by {
+			m.Capital, m.Time = id, charter.Start
+			if id != "" {
+				m.Number = state.LastNumber(id) + 1
+			}
+			result := state.Apply(&m)
+			if result.Refused {
+				t.Fatal(result.Reason)
+			}
+			l.Move(&terms.Entry{Index: result.Sequence, Move: m, Result: result})
+		}
+	}
+	move(terms.Move{Verb: terms.VerbCharter, Charter: charter}, "")
+	for _, plan := range []string{"aid", "road", "truce"} {
+		move(terms.Move{Verb: terms.VerbPropose, Plan: plan, Draft: &terms.Draft{Procedure: charter.Procedures[0].Name}}, "north")
+		move(terms.Move{Verb: terms.VerbVeto, Plan: plan}, "isle")
+		move(terms.Move{Verb: terms.VerbConsent, Plan: plan}, "south")
+	}
+	move(terms.Move{Verb: terms.VerbExpel, Against: "isle"}, "north", "south")
+	move(terms.Move{Verb: terms.VerbAdmit, Admit: &terms.Capital{ID: "rome", Name: "Rome", Role: terms.Mediator}}, "north", "south")
+	return l, charter.Start.Time()
+}
+
+func TestAnExpulsionNamesThePlansThatItAdopts(t *testing.T) {
+	l, _ := afterExpulsion(t)
+	if told := fmt.Sprint(l.course().Spans); !strings.Contains(told, "expelled; adopts aid, road and truce") {
+		t.Errorf("the spans of the timeline are %s", told)
+	}
+	if row := l.parts[len(l.parts)-3].Record[0].Text; strings.Count(row, "ADOPTED") != 3 {
+		t.Errorf("the row of the expulsion is %q, want three adoptions", row)
+	}
+}
+
+func TestAnAdmittedNodeIsStartingForAWhile(t *testing.T) {
+	isDown := func(l *Live) bool { return strings.Contains(fmt.Sprint(l.course().Spans), "not responding") }
+	l, admitted := afterExpulsion(t)
+	if l.SetStatus("rome", Machine{}, admitted.Add(time.Second)); isDown(l) {
+		t.Error("a node that is starting is shown as not responding")
+	}
+	if l.SetStatus("rome", Machine{}, admitted.Add(startTime)); !isDown(l) {
+		t.Error("a node that never starts is not shown as not responding")
+	}
+	l, _ = afterExpulsion(t)
+	for i, m := range []Machine{{}, {Answers: true, Role: "Follower", RaftTerm: 2}, {}} {
+		l.SetStatus("rome", m, admitted.Add(time.Duration(i)*time.Second))
+	}
+	if !isDown(l) {
+		t.Error("a node that has started and crashed is not shown as not responding")
+	}
+}
+
+func TestThePanelOffersNoAmendmentOfAnAdoptedPlan(t *testing.T) {
+	l, admitted := afterExpulsion(t)
+	l.SetStatus("north", Machine{Answers: true, Role: "Leader", RaftTerm: 2, Leader: "north"}, admitted.Add(20*time.Second))
+	l.SetStatus("rome", Machine{}, admitted.Add(21*time.Second))
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		l.Handler().ServeHTTP(w, r.WithContext(panel.With(r.Context(), struct{}{})))
+	}))
+	t.Cleanup(server.Close)
+	p := browser.Open(t, server.URL, 1400, 900, false)
+	p.Await(textOf(".machines") + `.includes("Rome is starting")`)
+	p.Await(textOf(".panel .moves") + `.includes("adopted")`)
+	if moves := browser.Eval[string](p, textOf(".panel .moves")); strings.Contains(moves, "Amend") {
+		t.Errorf("the moves on an adopted plan are: %s", moves)
+	}
+	const isAboveRows = `(texts => texts.find((x) => x.textContent.includes("not observed")).getBoundingClientRect().bottom
+		<= texts.find((x) => x.matches(".name")).getBoundingClientRect().top - 10)([...document.querySelectorAll(".plot text")])`
+	if !browser.Eval[bool](p, isAboveRows) {
+		t.Error(`"not observed" stands on a capital's row`)
 	}
 }

@@ -34,7 +34,13 @@ func membersText(ctx context.Context, s *connect.Session, st *host.ConferenceSta
 		return ""
 	}
 	if hasChanged {
-		notes += "New plans need: " + strings.Join(connect.NeedsOf(*charter, list.Voting), "; ") + ".\n"
+		first, err := reader.Record(ctx, 1, 1, node.Local)
+		if err != nil || len(first.Entries) == 0 {
+			return ""
+		}
+		founded := cmp.Or(first.Entries[0].Move.Charter, charter)
+		needs := connect.NeedsOf(charter.ForNewPlans(founded, list.Voting, connect.ExpelledOf(list.Capitals)))
+		notes += "New plans need: " + strings.Join(needs, "; ") + ".\n"
 	}
 	isCounted := func(id string) bool { return connect.HasVote(charter, list.Voting, id) }
 	if counted := console.Those(st.Network.Expelled, isCounted); len(counted) > 0 {
@@ -49,7 +55,7 @@ func membersText(ctx context.Context, s *connect.Session, st *host.ConferenceSta
 			aim = "remove " + o.Capital + " from the voters"
 		}
 		agreed := cmp.Or(strings.Join(o.By, ", "), "nobody")
-		notes += fmt.Sprintf("Open proposal to %s (agreed: %s). %s\n", aim, agreed, connect.WouldNeed(*charter, &o))
+		notes += fmt.Sprintf("Open proposal to %s (agreed: %s). %s\n", aim, agreed, connect.WouldNeed(*charter, list, &o))
 	}
 	return report.Clean(notes) + "\n"
 }

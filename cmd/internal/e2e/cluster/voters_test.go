@@ -180,3 +180,30 @@ func admitWhileUpWatches(t *testing.T, flag string) {
 	up.WaitForExit(0)
 	m.Want(3, "status --as rome")
 }
+
+func TestAnExpelledCapitalHasNoVetoAndIsNotCounted(t *testing.T) {
+	t.Parallel()
+	m := upWith(t, "ash birch cedar dale --rule majority --veto ash")
+	m.Want(0, "propose truce --set buffer=20 --as birch")
+	m.Want(0, "expel ash --as all")
+	told := m.Want(0, "status", "New plans need: 3 of 4") + m.Want(0, "plan truce", "more than 50%")
+	m.Want(0, "crash ash")
+	told += inOwnProcess(m, 0, "up", "--detach")
+	harness.WantText(t, told, "3 capitals")
+	if words := strings.Join(strings.Fields(told), " "); strings.Contains(words, "can veto") || strings.Contains(words, "objection from") {
+		t.Errorf("an expelled capital has a veto: %s", told)
+	}
+}
+
+func TestAStaleNodeDoesNotHideANewVoter(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	m := upWith(t, "ash birch cedar dale --rule majority")
+	m.Want(0, "expel ash --change-voters --as all")
+	m.Want(0, "chair birch")
+	m.Want(0, "cut birch cedar")
+	inOwnProcess(m, 0, "admit", "rome", "--as", "all")
+	m.Want(0, "record", "New plans need: 3 of 4 consents")
+	m.Want(0, "propose truce --set buffer=20 --as birch")
+	m.Want(0, "consent truce --version 1 --as cedar", "needs 1 of Dale and Rome")
+}

@@ -29,7 +29,7 @@ script: [{at: day 1, propose: truce, by: e}]`))
 		v := &terms.PlanView{Procedure: procedure.Name, Stage: procedure.Stages[0].Name, Outcome: terms.Rejected}
 		v.Because = []terms.Reason{{Kind: terms.ReasonVeto, Capitals: []string{"a"}}}
 		v.Tally.Object, v.Tally.Abstain = c.object, c.abstain
-		if got := veto.By(&s.Charter, v); !slices.Equal(got, c.want) {
+		if got := veto.By(veto.BallotIn(&s.Charter), v); !slices.Equal(got, c.want) {
 			t.Errorf("%s: vetoed by %v, want %v", name, got, c.want)
 		}
 	}

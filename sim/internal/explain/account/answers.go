@@ -15,7 +15,7 @@ import (
 func (b *Book) Plan(v *terms.PlanView) *Plan {
 	p := &Plan{View: v, Closed: b.ended || v.Outcome != terms.Open}
 	p.Stalled = b.isStalled() && canChange(v)
-	p.VetoedBy = veto.By(b.charter, v)
+	p.VetoedBy = veto.By(b.Ballot, v)
 	p.Overdue = b.isOverdue(v)
 	p.Obstacle = b.Obstacle(v)
 	p.Replacements = b.Replacements(v.ID)

@@ -14,6 +14,7 @@ type Book struct {
 	charter *terms.Charter
 	votes   map[string]*vote // by plan
 	voting  terms.Charter    // only the procedures for new plans, once the voters have changed
+	rules   rules
 	away    map[string]Absence
 	refused map[seat]*terms.Entry // the last refused answer to the present text
 
@@ -118,6 +119,7 @@ func (b *Book) Take(entry *terms.Entry) {
 		r.witness(e)
 	}
 	b.events = append(b.events, e.Result.Events...)
+	b.keepForRules(e)
 	b.Reach(e.Move.Time)
 }
 
@@ -181,6 +183,8 @@ func (b *Book) takeMove(e *terms.Entry) {
 		b.part(m.Capital, Left)
 	case m.Verb == terms.VerbReturn:
 		delete(b.away, m.Capital)
+	case m.Verb == terms.VerbAdmit && m.Admit != nil && slices.ContainsFunc(e.Result.Events, isAdmission):
+		b.admit(m.Admit)
 	case m.Verb == terms.VerbPropose:
 		b.propose(e)
 	case m.Verb == terms.VerbDo:

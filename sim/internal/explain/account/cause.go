@@ -101,7 +101,7 @@ func (b *Book) couldMatter(p *Plan, counts func(Hindrance) bool) bool {
 // couldTurn reports whether a stage would have passed instead of failed, or the reverse, had some
 // parties all consented, or all objected. Another way to fail leaves the no that stopped it as the cause.
 func (b *Book) couldTurn(v *terms.PlanView, s Stage, isHindered func(Answer) bool) bool {
-	ballot := b.ballotOf(v, s.Name)
+	ballot := b.Ballot(v, s.Name)
 	if ballot == nil {
 		return true
 	}
@@ -128,23 +128,6 @@ func (b *Book) couldTurn(v *terms.PlanView, s Stage, isHindered func(Answer) boo
 			return guess
 		})
 	})
-}
-
-// ballotOf returns the vote on a plan in one of its stages, or nil.
-func (b *Book) ballotOf(v *terms.PlanView, stage string) *terms.Ballot {
-	procedure := b.charter.ProcedureOf(v)
-	if procedure == nil {
-		return nil
-	}
-	index := slices.IndexFunc(procedure.Stages, func(x terms.Stage) bool { return x.Name == stage })
-	if index < 0 {
-		return nil
-	}
-	ballot, err := b.charter.StageBallot(procedure, index, v.Terms)
-	if err != nil {
-		return nil
-	}
-	return ballot
 }
 
 // PositionOf returns what a vote counts for the verb of an answer. A veto counts as an objection.

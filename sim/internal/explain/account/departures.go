@@ -1,8 +1,6 @@
 package account
 
 import (
-	"slices"
-
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -40,11 +38,9 @@ func (b *Book) NeededDepartures(p *Plan) (needed []string) {
 
 // passesWith reports whether all stages of a plan pass if some capitals have other positions in place of none.
 func (b *Book) passesWith(p *Plan, others map[string]terms.Position) bool {
-	procedure := b.charter.ProcedureOf(p.View)
 	for _, stage := range p.Stages {
-		i := slices.IndexFunc(procedure.Stages, func(s terms.Stage) bool { return s.Name == stage.Name })
-		ballot, err := b.charter.StageBallot(procedure, i, p.View.Terms)
-		if err != nil {
+		ballot := b.Ballot(p.View, stage.Name)
+		if ballot == nil {
 			return false
 		}
 		counted := map[string]terms.Position{}

@@ -36,9 +36,9 @@ func (b *Book) VetoedBy(decided *terms.Event) []string {
 }
 
 func (b *Book) vetoersAt(closing *terms.Event) []string {
-	view := b.votes[closing.Plan].outline()
+	view := b.Outline(closing.Plan)
 	view.Outcome, view.Tally, view.Because = terms.Outcome(closing.Detail), *closing.Tally, closing.Reasons
-	return veto.By(b.charter, view)
+	return veto.By(b.Ballot, view)
 }
 
 func (b *Book) openPlans() []string {
@@ -72,7 +72,7 @@ func (b *Book) endByAmendment(m *terms.Move) {
 			objectors = append(objectors, capital)
 		}
 	}
-	for _, capital := range veto.Holders(b.charter, v.outline(), objectors) {
+	for _, capital := range veto.Holders(b.Ballot, b.Outline(m.Plan), objectors) {
 		b.endAnswer(EndedAnswer{m.Plan, capital, terms.VerbObject, v.version, terms.VerbAmend})
 	}
 }
@@ -93,9 +93,4 @@ func (v *vote) forgetUncounted(capital string) {
 	delete(v.noes, capital)
 	delete(v.ended, capital)
 	delete(v.powerless, capital)
-}
-
-// outline returns as much of a plan as determines its present rule.
-func (v *vote) outline() *terms.PlanView {
-	return &terms.PlanView{Procedure: v.procedure, Voting: v.voting, Stage: v.present().name, Terms: v.text}
 }

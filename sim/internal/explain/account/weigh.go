@@ -15,7 +15,7 @@ const mostWeighed = 12
 // counted returns the lost answers that the rule of their vote counts: each turns the run's vote, alone or
 // together with some of the others.
 func (d *difference) counted(answers []loss, ours, theirs *round) []loss {
-	ballot := d.book.ballotOf(d.with, ours.stage)
+	ballot := d.book.Ballot(d.with, ours.stage)
 	if ballot == nil || len(answers) == 0 {
 		return nil
 	}

@@ -17,7 +17,7 @@ func (f *finder) notReached(i int) Surprise {
 	for j := range f.report.Plans {
 		v := &f.report.Plans[j]
 		missesIt := v.Outcome == terms.Rejected && awaits(step, v.ID, terms.Vetoed) && !awaits(step, v.ID, terms.Rejected)
-		if missesIt && veto.By(&f.scenario.Charter, v) != nil {
+		if missesIt && veto.By(veto.BallotIn(&f.scenario.Charter), v) != nil {
 			return Surprise{Kind: AwaitsVetoed, Step: i, Plan: v.ID}
 		}
 	}
@@ -40,7 +40,7 @@ func (p Part) NotVetoed(charter *terms.Charter) *terms.PlanView {
 	if p.Outcome != terms.Vetoed || p.Not || p.Facts == nil || p.Facts.Plan == nil {
 		return nil
 	}
-	if veto.By(charter, p.Facts.Plan) != nil {
+	if veto.By(veto.BallotIn(charter), p.Facts.Plan) != nil {
 		return nil
 	}
 	return p.Facts.Plan
