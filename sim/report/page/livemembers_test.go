@@ -107,7 +107,7 @@ func TestLivePageKnowsAVoteThatAnExpulsionCancelled(t *testing.T) {
 
 // afterExpulsion returns a page on which Isle's expulsion has adopted three vetoed plans, and Rome is admitted.
 func afterExpulsion(t *testing.T) (*Live, time.Time) {
-	const file = "format: 2\ncapitals: [north, south, isle]\nprocedure: {rule: majority, veto: [isle]}\nscript: [{propose: truce, by: north}]"
+	const file = "format: 2\ncapitals: [north, south, isle]\nprocedure: {rule: majority, veto: [isle], window: 5d}\nscript: [{propose: truce, by: north}]"
 	run := play(t, "three.yaml", []byte(file))
 	charter := &run.Scenario.Charter
 	l, state := NewLive(charter), terms.New(terms.Options{})

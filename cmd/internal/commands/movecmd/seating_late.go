@@ -116,6 +116,6 @@ func (mm *memberMove) missingSupport(list api.CapitalList, m *terms.Move, open *
 	}
 	who, as := mm.whoRuns(missing, m.Capital)
 	told := fmt.Sprintf("The voters have not changed yet. %s Not yet agreed: %s. To agree%s",
-		connect.WouldNeed(*mm.s.Charter, open), console.And(missing), who)
+		connect.WouldNeed(*mm.s.Charter, list, open), console.And(missing), who)
 	return mm.e.Wrap(mm.c, report.Clean(told)) + "\n  " + mm.command(m.Verb, open.Capital, as, flags...) + "\n"
 }
