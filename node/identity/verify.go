@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/advice"
 )
 
 // Errors for certificates and keys. This package usually adds details to them, such as the id of
@@ -168,6 +168,5 @@ func ExpiryNotice(capital string, until, now time.Time) string {
 
 // howToRenew says with which command a person renews the certificate of a capital.
 func howToRenew(capital string) string {
-	command := child.ShellLine("rotate", "certificate", "--as", capital)
-	return `renew it on the machine that has the cluster's ca.key: "` + command + `"`
+	return "renew it on the machine that has the cluster's ca.key: " + advice.Command("rotate", "certificate", "--as", capital)
 }

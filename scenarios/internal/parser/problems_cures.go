@@ -66,7 +66,7 @@ func (p *Parser) misplaced(v syntax.Value, e syntax.Entry, known []string) strin
 	case knows("procedure") && isKeyOf("stage") && e.Key != "name" && e.Value.Kind != syntax.Mapping:
 		return "move it into the procedure: " + e.Pair()
 	case knows("seed") && knows("script") && hasWordOf(e.Key, []string{"seeds", "runs"}):
-		return `a run has one "seed"; to try many, remove this key and run "parley sweep FILE --runs 100"`
+		return `a run has one "seed"; to try many, remove this key and make a sweep: see "parley help sweep"`
 	case isStep && hasWordOf(e.Key, repetitionWords):
 		return `a step runs only once; to repeat it, write one step for each time, each with its own "at"`
 	case isStep && hasWordOf(e.Key, delayWords):

@@ -59,7 +59,7 @@ func TestAHintIsTrueOfTheFile(t *testing.T) {
 		{"- time: day 3\n  crash: a", "write: - at: day 3", "already"},
 		{"- {time: day 3, at: day 2, crash: a}", "already set", "write:"},
 		{"procedur: {rule: majority}", "write: procedure:", "already"},
-		{"seeds: 100", "parley sweep", "mean"},
+		{"seeds: 100", "parley help sweep", "mean"},
 		{"- {propose: Long truce, terms: {monitors: UN, buffer: 20km}, by: b}", `remove "terms"`, "amend"},
 		{"- {propose: Long truce, terms: {monitors: UN, buffer: 10 km}, by: b}", "amend", "remove"},
 		{"- {leave: talks, by: a}", `use "leave: true"`, "nothing"},
