@@ -18,7 +18,7 @@ var notIDs = strings.Fields(`Title Titles Name Text Brief Unit Stage Is Incident
 
 // notInAVersion lists what Scenario.For leaves out.
 var notInAVersion = strings.Fields(`Scenario.Script Scenario.Expect Scenario.Warnings Scenario.Added Scenario.Unread
-	Scenario.About Scenario.Sources Scenario.Questions Scenario.Withheld Scenario.NotWithheld Plan.name`)
+	Scenario.About Scenario.Sources Scenario.Questions Scenario.Withheld Scenario.NotWithheld Plan.WrittenName`)
 
 func TestEveryStringIsClassified(t *testing.T) {
 	seen, exempt := map[reflect.Type]bool{}, slices.Concat(notIDs, notInAVersion)
