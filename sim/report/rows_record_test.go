@@ -75,7 +75,7 @@ func TestAnExpulsionCancelsAConsent(t *testing.T) {
 		if strings.Count(record, "South's consent is cancelled by the expulsion") != 1 {
 			t.Errorf("%s: the record does not cancel the consent once: %s", procedure, record)
 		}
-		isHopeless := strings.Contains(plan, "can no longer pass, because South is expelled")
+		isHopeless := strings.Contains(plan, "cannot pass while South is expelled")
 		if !strings.Contains(plan, "South none expelled, which cancelled its consent") || isHopeless == canPass {
 			t.Errorf("%s: can pass: %t, but the plan says: %s", procedure, canPass, plan)
 		}

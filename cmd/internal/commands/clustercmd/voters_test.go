@@ -200,7 +200,8 @@ func (k *talks) checkVote(where, told string, v *terms.PlanView, mustTell bool) 
 	k.checkVetoes(where, told, k.state, v.ID)
 	enough, possible := k.passesWith(k.state, v.ID, nil), k.passesWith(k.state, v.ID, membersOf(k.state))
 	isAwaited := slices.ContainsFunc(v.Tally.Absent, func(id string) bool { return !k.state.IsExpelled(id) })
-	saysEnough, saysImpossible := strings.Contains(told, "enough consents"), strings.Contains(told, "can no longer pass")
+	saysEnough := strings.Contains(told, "enough consents")
+	saysImpossible := strings.Contains(told, "cannot pass while") || strings.Contains(told, "cannot pass with the present members")
 	isSilent := enough && isAwaited && !saysEnough || !possible && !saysImpossible
 	if saysEnough && !enough || saysImpossible && possible || mustTell && isSilent {
 		k.t.Fatalf("%s has enough consents: %t; it can pass: %t. But %s says: %s", v.ID, enough, possible, where, told)
