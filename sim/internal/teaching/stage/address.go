@@ -38,6 +38,7 @@ func sizeIn(scene string) int {
 	if p := puzzleIn(scene); p != nil {
 		return p.start.size
 	}
+	scene, _ = switchIn(scene)
 	for size := fewestNodes; size <= mostNodes; size++ {
 		if scene == noScene+strconv.Itoa(size) {
 			return size
@@ -177,7 +178,11 @@ func (s *Stage) follow(a address, toStep bool, use func([]Frame)) error {
 			break
 		}
 		if !s.allows(click.Do, click.Capital) {
-			return fmt.Errorf("click %d (%s) in this link is not allowed in the puzzle", i+1, click.code())
+			where := "in the puzzle"
+			if s.puzzle == nil {
+				where = "while a rule is switched off"
+			}
+			return fmt.Errorf("click %d (%s) in this link is not allowed %s", i+1, click.code(), where)
 		}
 		if !s.offers(click) {
 			return damaged("click %d (%s) is not possible at that point", i+1, click.code())

@@ -46,7 +46,7 @@ func (s *Stage) nameReceivers(c int, all string) string {
 // vote gives a node a request for its vote.
 func (s *Stage) vote(m *message, r *raft.RequestVoteRequest) {
 	voter := s.nodes[m.to]
-	answer := voter.process.receive(r).(*raft.RequestVoteResponse)
+	answer := voter.process.receive(s.seenByVoter(r)).(*raft.RequestVoteResponse)
 	before, now := s.look(m.to)
 	if answer.Granted && before.role != raft.Leader {
 		s.wind(m.to)
@@ -71,8 +71,14 @@ func (s *Stage) vote(m *message, r *raft.RequestVoteRequest) {
 	if comparesLogs {
 		step = s.withCompactedLogs(step, m, asked.AskerEnd)
 	}
+	isWaived := false
+	if answer.Granted {
+		step, isWaived = s.withMissingRule(step, ballot{r.Term, m.to, m.from}, reason)
+	}
 	frame := s.tell(withNewTerm(step, before, now))
-	if comparesLogs && s.shown[m.from].end() != asked.AskerEnd {
+	frame.Waived = isWaived
+	namesLogs := comparesLogs && (s.off != restriction || isWaived)
+	if namesLogs && s.shown[m.from].end() != asked.AskerEnd {
 		frame.Aside = fmt.Sprintf("That was %s's log when it asked.", s.names[m.from])
 	}
 }
@@ -142,7 +148,7 @@ func (s *Stage) countVote(m *message, answer *raft.RequestVoteResponse) {
 		step = step.And("The response is from term %d, so %s becomes a follower in that term.", now.term, name)
 	default:
 		step = step.And("It has %s and needs %d to win.", text.Count(n.votes, "vote"), now.members().majority())
-		if rivals := s.splitBetween(term); rivals != nil && !s.forgets() {
+		if rivals := s.splitBetween(term); rivals != nil && s.off != voteStorage {
 			step = step.And("The vote is split between %s: no leader can be elected until a new term starts.", s.names.List(rivals))
 		}
 	}

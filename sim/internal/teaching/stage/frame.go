@@ -39,6 +39,11 @@ type Frame struct {
 
 	Goal *Verdict `json:"goal,omitempty"` // in a puzzle; the last step of a click has the new one
 
+	Without  Rule   `json:"without,omitempty"`  // the rule that is switched off
+	Waived   bool   `json:"waived,omitempty"`   // that rule would have acted in this step
+	Violates string `json:"violates,omitempty"` // the property of figure 3 with whose violation play ends at this step
+	End      string `json:"end,omitempty"`      // the sentence that says how
+
 	Timer  string `json:"timer,omitempty"`  // the node whose election timer the next click on Next lets run out
 	Own    bool   `json:"own,omitempty"`    // it is the first step of a click other than Next
 	Midway bool   `json:"midway,omitempty"` // its click has more steps, which the nodes have already made
@@ -86,7 +91,7 @@ func (s *Stage) tell(step raftsteps.Step) *Frame {
 	s.resting = false
 	f := Frame{Head: step.Head, Rest: step.Rest(), Arrows: step.Arrows, Plan: s.plan.standing(), Scene: s.scene}
 	f.Goal, f.Clock, f.Members = s.verdict, s.readClock(), s.readMembers()
-	f.Snapshots = s.readSnapshots()
+	f.Snapshots, f.Without = s.readSnapshots(), s.off
 	if s.puzzle == nil && s.columns != Columns {
 		f.Columns = s.columns
 	}

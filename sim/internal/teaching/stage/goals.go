@@ -202,6 +202,16 @@ func decidedTooEarly(s *Stage) string {
 	return "A different entry 4 was committed before the veto reached three logs."
 }
 
+func twoWinners(s *Stage) []Tick {
+	ticks := []Tick{{Text: "A node wins a new term"}, {Text: "Another node wins the same term"}}
+	for i, w := range s.safety.lastWins() {
+		if w.term > firstTerm {
+			ticks[i].Held, ticks[i].Now = true, fmt.Sprintf("%s, term %d", s.names[w.leader], w.term)
+		}
+	}
+	return ticks
+}
+
 // hasCommitted reports whether a log has a committed entry of which something is true.
 func (s *Stage) hasCommitted(is func(index uint64, e entry) bool) bool {
 	for _, n := range s.shown {

@@ -47,7 +47,8 @@ type Answer struct {
 	Note   string  `json:"note,omitempty"`   // why there is no step
 	Scenes []Scene `json:"scenes,omitempty"` // only for "open"
 
-	Unlisted []task `json:"unlisted,omitempty"` // only for "open": the scenes that the menu does not offer
+	Unlisted []task   `json:"unlisted,omitempty"` // only for "open": the scenes that the menu does not offer
+	Switches []Switch `json:"switches,omitempty"` // only for "open" and "puzzles"
 
 	Puzzles []*Puzzle `json:"puzzles,omitempty"`
 }
@@ -59,7 +60,7 @@ func (h *House) Ask(data []byte) (a *Answer, err error) {
 		return nil, fmt.Errorf("invalid click: %w", err)
 	}
 	if q.Do == "puzzles" {
-		return &Answer{Puzzles: puzzles}, nil
+		return &Answer{Puzzles: puzzles, Switches: switches}, nil
 	}
 	at := address{scene: q.Scene}
 	if q.Address != "" {
@@ -83,7 +84,7 @@ func (h *House) Ask(data []byte) (a *Answer, err error) {
 	switch {
 	case q.Do == "open":
 		s, a.Frames, err = h.replace(s, at, false)
-		a.Step, a.Scenes, a.Unlisted = at.step, Scenes(), exerciseScenes()
+		a.Step, a.Scenes, a.Unlisted, a.Switches = at.step, Scenes(), exerciseScenes(), switches
 	case q.Address != "" && (s == nil || !s.isAt(at)):
 		s, _, err = h.replace(s, at, true)
 	case s == nil:

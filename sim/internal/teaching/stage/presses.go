@@ -37,9 +37,11 @@ func (s *Stage) Press(p Press) (frames []Frame, note string, err error) {
 	case len(s.clicks) >= mostClicks:
 		return nil, fmt.Sprintf("You have reached the limit of %d clicks. Go back, or start again.", mostClicks), nil
 	case s.hasEnded():
-		return nil, s.verdict.End, nil
+		return nil, s.whyEnded(), nil
 	case p.Do == "run":
 		frames = s.runOn()
+	case !s.allows(p.Do, p.Capital) && s.puzzle == nil:
+		return nil, "Snapshots and changes of members are not available while a rule is switched off.", nil
 	case !s.allows(p.Do, p.Capital):
 		return nil, "That action is not allowed in this puzzle.", nil
 	case !s.offers(p):
@@ -73,6 +75,7 @@ func (s *Stage) click(p Press) []Frame {
 		s.leaveScene()
 		s.act(p)
 	}
+	s.watch()
 	if s.isStill = len(s.frames) == 0; s.isStill {
 		return nil
 	}
@@ -162,16 +165,9 @@ func (s *Stage) act(p Press) {
 	case "crash":
 		n.process.stop()
 		n.process = nil
-		kept := "Its log, term and vote are saved on disk."
-		if s.shown[c].snapshot.Index > 0 {
-			kept = "Its snapshot, log, term and vote are saved on disk."
-		}
-		if s.forgets() {
-			n.disk.forgetVote()
-			kept = "Its faulty disk keeps its log and term, but loses its vote."
-		}
+		kept, isLost := s.crashDisk(c)
 		s.look(c)
-		s.tell(raftsteps.Step{Head: name + " crashes"}.And("%s Its role and commit index are lost.", kept))
+		s.tell(raftsteps.Step{Head: name + " crashes"}.And("%s Its role and commit index are lost.", kept)).Waived = isLost
 	case "restart":
 		n.process = startProcess(idOf(c), n.disk, s.plan.conference)
 		_, now := s.look(c)
@@ -259,7 +255,7 @@ func (s *Stage) runOn() (frames []Frame) {
 	for len(frames) < mostSteps && len(s.clicks) < mostClicks {
 		more := s.click(Press{Do: "next"})
 		frames = append(frames, more...)
-		if len(more) == 0 || s.isSolved() != wasSolved || slices.ContainsFunc(more, ends) {
+		if len(more) == 0 || s.hasEnded() || s.isSolved() != wasSolved || slices.ContainsFunc(more, ends) {
 			break
 		}
 		if s.puzzle != nil && more[len(more)-1].Timer != "" { // the student plays the clocks

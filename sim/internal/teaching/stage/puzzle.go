@@ -27,7 +27,8 @@ type Puzzle struct {
 	Options  []Option `json:"options"`
 	Answer   string   `json:"answer"` // the right option
 	Remark   string   `json:"remark"`
-	Forgets  bool     `json:"forgets,omitempty"` // a crash wipes the vote
+	Without  Rule     `json:"without,omitempty"` // the rule that is switched off
+	Forgets  bool     `json:"forgets,omitempty"` // Without is voteStorage
 
 	start    start
 	amenders []int // who can make its one amendment; with more, the buffers would come round again
@@ -64,6 +65,9 @@ type Verdict struct {
 	Solved  bool   `json:"solved,omitempty"`  // all clauses have held together, after this click or an earlier one
 	DeadEnd string `json:"deadEnd,omitempty"` // why no click can solve it
 	End     string `json:"end,omitempty"`     // why play cannot go on
+
+	// WithAllRules says, once play has ended, what the same clicks do when no rule is switched off.
+	WithAllRules string `json:"withAllRules,omitempty"`
 }
 
 // shownSuffix follows the id in the address of a shown solution, and so in all that is played on from it.
@@ -95,6 +99,9 @@ func (p *Puzzle) open(scene string) (*Stage, Frame) {
 	s.clicks, s.ended, s.isStill = nil, nil, false
 	s.steps, s.lastClick = 1, 0
 	s.columns = max(Columns, s.longestLog())
+	if p.Without != "" {
+		s.switchOff(p.Without)
+	}
 	s.judge()
 	first := s.tell(raftsteps.Step{Head: p.start.head}.And("%s", p.start.more))
 	for _, f := range frames {
@@ -104,9 +111,11 @@ func (p *Puzzle) open(scene string) (*Stage, Frame) {
 	return s, *first
 }
 
-// allows reports whether the puzzle, if there is one, allows a click.
+// allows reports whether the puzzle and the missing rule, if there are any, allow a click.
 func (s *Stage) allows(do string, capital int) bool {
 	switch {
+	case s.off != "" && (do == "snapshot" || do == "remove" || do == "add"):
+		return false
 	case s.puzzle == nil || do == "next":
 		return true
 	case do == "amend":
@@ -117,15 +126,23 @@ func (s *Stage) allows(do string, capital int) bool {
 
 func (s *Stage) isSolved() bool { return s.verdict != nil && s.verdict.Solved }
 
-func (s *Stage) hasEnded() bool { return s.verdict != nil && s.verdict.End != "" }
+func (s *Stage) hasEnded() bool { return s.safety != nil && s.safety.violation != nil }
+
+// whyEnded says why play cannot go on, or returns "".
+func (s *Stage) whyEnded() string {
+	switch {
+	case !s.hasEnded():
+		return ""
+	case s.puzzle == nil:
+		return s.safety.violation.step().Text() + " Play ends here. Go back, or start again."
+	}
+	return s.safety.violation.why + ". The puzzle ends here."
+}
 
 // judge tests the goal after a click.
 func (s *Stage) judge() {
 	if s.puzzle == nil {
 		return
-	}
-	if s.forgets() {
-		s.noteElections()
 	}
 	ticks, holds := s.puzzle.goal(s), true
 	for i := range ticks {
@@ -136,7 +153,7 @@ func (s *Stage) judge() {
 		}
 		holds = holds && t.Held
 	}
-	s.verdict = &Verdict{Ticks: ticks, Solved: holds || s.isSolved(), End: s.breach()}
+	s.verdict = &Verdict{Ticks: ticks, Solved: holds || s.isSolved(), End: s.whyEnded()}
 	if !s.isSolved() && s.puzzle.deadEnd != nil {
 		s.verdict.DeadEnd = s.puzzle.deadEnd(s)
 	}

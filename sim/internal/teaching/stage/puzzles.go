@@ -274,6 +274,7 @@ var puzzles = []*Puzzle{{
 	Task:     "In this puzzle, a crash erases a node's vote. Break Raft: elect two leaders in one term.",
 	start:    start{3, "", "These three disks are faulty", "After a crash, a node keeps its log and term but loses its vote."},
 	Allowed:  slices.Concat(timers, crashes, messages),
+	Without:  voteStorage,
 	Forgets:  true,
 	goal:     twoWinners,
 	Solution: "p-forget-solution.0.t1t2d1d5c0s0d3d8",

@@ -67,7 +67,8 @@ func (s *Stage) store(c int, m move, arrows []raftsteps.Arrow) {
 // appendEntries gives a node a leader's entries, or a heartbeat that gets a step of its own.
 func (s *Stage) appendEntries(m *message, r *raft.AppendEntriesRequest) {
 	c, name := m.to, s.names[m.to]
-	answer := s.nodes[c].process.receive(r).(*raft.AppendEntriesResponse)
+	isWaived := s.waivesCheck(c, r)
+	answer := s.nodes[c].process.receive(s.seenByFollower(c, r)).(*raft.AppendEntriesResponse)
 	before, now := s.look(c)
 	if r.Term >= before.term && before.role != raft.Leader {
 		s.wind(c)
@@ -93,13 +94,17 @@ func (s *Stage) appendEntries(m *message, r *raft.AppendEntriesRequest) {
 	switch {
 	case len(r.Entries) == 0:
 		step.Head = fmt.Sprintf("%s accepts %s's heartbeat", name, s.names[m.from])
-		step.Why = fmt.Sprintf("its log matches %s's up to entry %d", s.names[m.from], last)
+		step.Why = s.whyAccepted(m, r, last)
 	case fresh > last:
 		step.Head, step.Why = fmt.Sprintf("%s stores nothing new", name), fmt.Sprintf("it already has %s, "+
 			"and sends another acknowledgment", raftsteps.Entries(first, last))
 	default:
 		step.Head = fmt.Sprintf("%s stores %s", name, raftsteps.Entries(fresh, last))
-		step.Why = fmt.Sprintf("its log matches %s's up to entry %d", s.names[m.from], fresh-1)
+		step.Why = s.whyAccepted(m, r, fresh-1)
+	}
+	if isWaived {
+		step = step.And("With the check of prevLogTerm, it would have refused: its entry %d is from term %d, not %d.",
+			r.PrevLogEntry, before.termAt(r.PrevLogEntry), r.PrevLogTerm)
 	}
 	step = withNewTerm(step, before, now)
 	step = s.withNewMembers(step, before, now)
@@ -110,7 +115,9 @@ func (s *Stage) appendEntries(m *message, r *raft.AppendEntriesRequest) {
 		step = withNothingUndone(step, r, now)
 	}
 	s.answer(m, answer)
-	s.tell(step).show(s, last)
+	frame := s.tell(step)
+	frame.show(s, last)
+	frame.Waived = isWaived
 	if s.shown[m.from].is(raft.Leader, r.Term) {
 		s.tellIfOldEntry(m.from)
 	}
@@ -136,7 +143,8 @@ func (s *Stage) tellDeletion(m *message, before state, first uint64) {
 	between.log, between.commit, between.applied = before.log, before.commit, before.applied
 	s.shown[m.to] = between
 	step := s.names.Deletes(conflict)
-	if !s.plan.isCommitted(first, conflict.Term) { // a stale leader can overwrite a copy outside the majority
+	wasCommitted := s.plan.isCommitted(first, conflict.Term) || s.safety.isCommitted(first, conflict.Term)
+	if !wasCommitted { // a stale leader can overwrite a copy outside the majority
 		step = step.And("%s%s.", conflict.NeverCommitted(), effect)
 	}
 	f := s.tell(step)

@@ -276,8 +276,8 @@ func HasScene(id string) bool {
 	return found || id == noScene
 }
 
-// Open starts a stage, and returns its first frame. The scene can be "", a puzzle, or a size such as "free4".
-// The caller must call Close.
+// Open starts a stage, and returns its first frame. The scene can be "", a puzzle, or free play such as "free4"
+// or "free3-without-storage". The caller must call Close.
 func Open(scene string) (*Stage, Frame, error) {
 	if p := puzzleIn(scene); p != nil {
 		s, first := p.open(scene)
@@ -310,6 +310,10 @@ func Open(scene string) (*Stage, Frame, error) {
 	}
 	if scene == timedScene {
 		s.setClock(narrowTimeout)
+	}
+	if _, off := switchIn(scene); off.ID != "" {
+		s.switchOff(off.ID)
+		chosen.about = "One rule is switched off. " + off.About
 	}
 	s.messages, s.ended = 0, nil // the lecture's messages are numbered from 1
 	s.began, s.scene, s.cues, s.steps = scene, chosen.ID, chosen.cues, 1

@@ -38,10 +38,11 @@ type Stage struct {
 
 	clock clock
 
-	puzzle  *Puzzle         // or nil
-	verdict *Verdict        // on the puzzle, after the last click
-	ballots map[ballot]bool // only where disks forget
-	wins    []win           // the same
+	puzzle  *Puzzle  // or nil
+	verdict *Verdict // on the puzzle, after the last click
+
+	off    Rule    // the one that the nodes lack, or ""
+	safety *safety // only while they lack one
 
 	columns uint64  // of a frame
 	shown   []state // the nodes as of the last step
@@ -68,6 +69,7 @@ type node struct {
 	acked    [mostNodes]uint64 // as a leader, its matchIndex: up to which index each node has confirmed its log
 	next     [mostNodes]uint64 // as a leader, its nextIndex, which the library shows only in its requests
 	timedOut int               // the number of its last timeout
+	saved    uint64            // without entryStorage: how many entries it had saved at its last crash
 	wonEmpty bool              // as a leader: its log had no entries when it was elected
 }
 
@@ -109,7 +111,7 @@ func (s state) is(role raft.RaftState, term uint64) bool { return s.role == role
 func newStage(conference *scenarios.Scenario) *Stage {
 	size := len(conference.Charter.Capitals)
 	s := &Stage{plan: newPlan(conference), nodes: make([]*node, size), shown: make([]state, size)}
-	s.columns, s.ballots = Columns, map[ballot]bool{}
+	s.columns = Columns
 	var members raft.Configuration
 	for c := range s.nodes {
 		s.names = append(s.names, s.plan.conference.Charter.Name(idOf(c)))

@@ -1,0 +1,239 @@
+package stage
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/parley-sim/parley/sim/internal/core/raftsteps"
+)
+
+// The properties of figure 3 that a missing rule can break. None breaks Leader Append-Only.
+const (
+	electionSafety     = "Election Safety"
+	logMatching        = "Log Matching"
+	leaderCompleteness = "Leader Completeness"
+	stateMachineSafety = "State Machine Safety"
+)
+
+// safety is what the properties of figure 3 need from the past, and the nodes may have forgotten.
+type safety struct {
+	ballots     []ballot
+	wins        []win
+	commitments []commitment
+	applied     []application // by index: the first one
+
+	// firsthand has, for each node, the entries of its log that it stored in their own term. Only those copies
+	// commit an entry (§5.4.2).
+	firsthand [mostNodes][]raftsteps.End
+
+	violation *violation // the first, with which play has ended
+}
+
+// ballot is a vote that a node has given.
+type ballot struct {
+	term             uint64
+	voter, candidate int
+}
+
+// win is an election that a node has won, and the log with which it began to lead.
+type win struct {
+	term   uint64
+	leader int
+	log    []entry
+}
+
+// commitment is the beginning of a log that was committed in a term, even if no node knew.
+type commitment struct {
+	term uint64
+	log  []entry
+}
+
+// application is an entry that a node has applied.
+type application struct {
+	entry
+	by int
+}
+
+type violation struct{ property, why string }
+
+func (v *violation) step() raftsteps.Step {
+	return raftsteps.Step{Head: v.property + " is violated", Why: v.why}
+}
+
+func (e entry) equals(other entry) bool {
+	return e.term == other.term && e.kind == other.kind && e.move == other.move
+}
+
+func (h *safety) hasVoted(term uint64, voter, candidate int) bool {
+	return slices.Contains(h.ballots, ballot{term, voter, candidate})
+}
+
+// isCommitted reports whether the entry of an index and a term was committed. It is false for a nil history.
+func (h *safety) isCommitted(index, term uint64) bool {
+	return h != nil && slices.ContainsFunc(h.commitments, func(c commitment) bool { return state{log: c.log}.termAt(index) == term })
+}
+
+// watch ends play if a click has violated a property, because the captions and Stage.plan assume that Raft is safe.
+func (s *Stage) watch() {
+	if s.safety == nil || len(s.frames) == 0 {
+		return
+	}
+	s.noteHistory()
+	v := s.findViolation()
+	if v == nil {
+		return
+	}
+	s.safety.violation = v
+	if s.puzzle == nil || !s.puzzle.Forgets { // released links of that puzzle end with the election's step
+		s.tell(v.step())
+	}
+	last := &s.frames[len(s.frames)-1]
+	last.Violates, last.End = v.property, v.step().Text()
+}
+
+// noteHistory records the votes, elections, commitments and applied entries that are new.
+func (s *Stage) noteHistory() {
+	h := s.safety
+	for c, n := range s.shown {
+		if n.vote != raftsteps.Nobody && !h.hasVoted(n.term, c, n.vote) {
+			h.ballots = append(h.ballots, ballot{n.term, c, n.vote})
+		}
+		for i := uint64(len(h.applied)); i < min(n.applied, n.last()); i++ {
+			h.applied = append(h.applied, application{n.log[i], c})
+		}
+		h.noteCopies(c, n)
+	}
+	for _, c := range s.leaders() {
+		n := s.shown[c]
+		if !slices.ContainsFunc(h.wins, func(w win) bool { return w.term == n.term && w.leader == c }) {
+			h.wins = append(h.wins, win{n.term, c, n.log})
+		}
+		if n.termAt(n.commit) == n.term {
+			h.noteCommitment(n.log[:n.commit])
+		}
+	}
+	for c, n := range s.shown {
+		for _, e := range h.firsthand[c] {
+			holders := s.those(func(other int) bool { return slices.Contains(h.firsthand[other], e) })
+			if len(holders) >= s.fixedMajority() {
+				h.noteCommitment(n.log[:e.Index])
+			}
+		}
+	}
+}
+
+// noteCopies updates a node's firsthand entries. Committed ones need no more counting.
+func (h *safety) noteCopies(c int, n state) {
+	for index := n.last(); index > 0 && n.termAt(index) == n.term; index-- {
+		if e := (raftsteps.End{Index: index, Term: n.term}); !slices.Contains(h.firsthand[c], e) {
+			h.firsthand[c] = append(h.firsthand[c], e)
+		}
+		if h.isCommitted(index, n.term) {
+			break
+		}
+	}
+	h.firsthand[c] = slices.DeleteFunc(h.firsthand[c], func(e raftsteps.End) bool {
+		return n.termAt(e.Index) != e.Term || h.isCommitted(e.Index, e.Term)
+	})
+}
+
+// noteCommitment records that a log was committed in the term of its last entry.
+func (h *safety) noteCommitment(log []entry) {
+	term := log[len(log)-1].term
+	i := slices.IndexFunc(h.commitments, func(c commitment) bool { return c.term == term })
+	switch {
+	case i < 0:
+		h.commitments = append(h.commitments, commitment{term, log})
+	case len(log) > len(h.commitments[i].log):
+		h.commitments[i].log = log
+	}
+}
+
+// findViolation returns nil if all properties hold. If one click breaks several, it names the first in figure 3.
+func (s *Stage) findViolation() *violation {
+	for _, find := range []func() *violation{s.twoLeaders, s.unequalLogs, s.incompleteLeader, s.unequalMachines} {
+		if v := find(); v != nil {
+			return v
+		}
+	}
+	return nil
+}
+
+// lastWins returns the last win, after the earlier one of the same term if there is one.
+func (h *safety) lastWins() (wins []win) {
+	for _, w := range h.wins {
+		if w.term == h.wins[len(h.wins)-1].term {
+			wins = append(wins, w)
+		}
+	}
+	return wins
+}
+
+func (s *Stage) twoLeaders() *violation {
+	wins := s.safety.lastWins()
+	if len(wins) < 2 {
+		return nil
+	}
+	term, a, b := wins[0].term, wins[0].leader, wins[1].leader
+	twice := s.those(func(c int) bool { return s.safety.hasVoted(term, c, a) && s.safety.hasVoted(term, c, b) })
+	return &violation{electionSafety, fmt.Sprintf("%s %s voted twice in term %d: for %s and for %s",
+		s.names.List(twice), raftsteps.Agree(len(twice), "has", "have"), term, s.names[a], s.names[b])}
+}
+
+func (s *Stage) unequalLogs() *violation {
+	for b, second := range s.shown {
+		for a, first := range s.shown[:b] {
+			shared := min(first.last(), second.last())
+			for first.termAt(shared) != second.termAt(shared) {
+				shared--
+			}
+			if index := firstMissing(first.log[:shared], second.log); index > 0 {
+				return &violation{logMatching, fmt.Sprintf("%s both have an entry %d from term %d, but their logs differ at entry %d",
+					s.names.List([]int{a, b}), shared, first.termAt(shared), index)}
+			}
+		}
+	}
+	return nil
+}
+
+func (s *Stage) incompleteLeader() *violation {
+	for _, c := range s.safety.commitments {
+		for _, w := range s.safety.wins {
+			if w.term <= c.term {
+				continue
+			}
+			if index := firstMissing(c.log, w.log); index > 0 {
+				return &violation{leaderCompleteness, fmt.Sprintf("%s has won term %d without the entry %d that was committed in term %d",
+					s.names[w.leader], w.term, index, c.term)}
+			}
+		}
+	}
+	return nil
+}
+
+func (s *Stage) unequalMachines() *violation {
+	for c, n := range s.shown {
+		if n.role == raft.Shutdown {
+			continue
+		}
+		for i, e := range n.log[:min(n.applied, n.last())] {
+			if first := s.safety.applied[i]; !first.equals(e) {
+				return &violation{stateMachineSafety, fmt.Sprintf("%s has applied an entry %d from term %d, and %s one from term %d",
+					s.names[first.by], i+1, first.term, s.names[c], e.term)}
+			}
+		}
+	}
+	return nil
+}
+
+// firstMissing returns the index of the first wanted entry that a log lacks, or 0.
+func firstMissing(wanted, log []entry) uint64 {
+	for i, e := range wanted {
+		if i >= len(log) || !e.equals(log[i]) {
+			return uint64(i + 1)
+		}
+	}
+	return 0
+}
