@@ -151,7 +151,7 @@ func (l *Live) expulsionLabels(e *terms.Entry) []string {
 	if adopted == nil {
 		return []string{"expelled"}
 	}
-	return []string{"expelled; adopts " + text.Join(adopted, "and"), "expelled"}
+	return []string{"expelled; adopted as a result: " + text.Join(adopted, "and"), "expelled"}
 }
 
 // addExpulsions adds a span for each time in which a capital is expelled. Call it after addPlans.

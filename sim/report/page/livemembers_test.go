@@ -137,7 +137,7 @@ func afterExpulsion(t *testing.T) (*Live, time.Time) {
 
 func TestAnExpulsionNamesThePlansThatItAdopts(t *testing.T) {
 	l, _ := afterExpulsion(t)
-	if told := fmt.Sprint(l.course().Spans); !strings.Contains(told, "expelled; adopts aid, road and truce") {
+	if told := fmt.Sprint(l.course().Spans); !strings.Contains(told, "expelled; adopted as a result: aid, road and truce") {
 		t.Errorf("the spans of the timeline are %s", told)
 	}
 	if row := l.parts[len(l.parts)-3].Record[0].Text; strings.Count(row, "ADOPTED") != 3 {
