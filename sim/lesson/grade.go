@@ -4,7 +4,7 @@
 //
 // The exercises are in scenarios/lessons, or in a teacher's own folder: see [Load]. Their checks are
 // data, which expect.go carries out. Checks that expectations cannot express have code, in
-// systems.go and negotiation.go. The package also manages the
+// systems.go, compaction.go and negotiation.go. The package also manages the
 // folder of a student, and never overwrites work in it. The caller provides a [Player], which plays
 // the scenarios.
 package lesson
@@ -82,7 +82,7 @@ type Grade struct {
 	Results    []Result
 	Passed     bool     // all answers are right, and all conditions are met
 	Points, Of int      // the points that the student gets, and the most that are possible
-	Unanswered []string // the ids of the questions without an answer; if there are any, nothing was played
+	Unanswered []string // the ids of the questions without an answer; if there are any, [GradeFiles] plays nothing
 
 	address     string            // of a puzzle
 	otherFormat string            // the format under which the file was graded, if it has another
@@ -129,6 +129,7 @@ type Options struct {
 	Folder string            // where the files are, for messages and programs
 
 	skipsMistyped bool // a mistyped answer or scenario gets no points, instead of being an error
+	skipsBlank    bool // a blank prediction gets no points, instead of stopping the grading
 }
 
 // DefaultSeeds is the number of seeds if Options.Seeds is 0.
@@ -171,7 +172,7 @@ func gradeAsWritten(ctx context.Context, l *lessons.Lesson, files map[string][]b
 			g.Unanswered = append(g.Unanswered, q.ID)
 		}
 	}
-	if len(g.Unanswered) > 0 {
+	if len(g.Unanswered) > 0 && (!o.skipsBlank || g.isUntouched()) {
 		return g, nil
 	}
 	var checks []Result

@@ -181,7 +181,7 @@ func TestEachStudentHasOneRow(t *testing.T) {
 		{files{"ben.json": saved(l, "Ben", rightAnswer)}, "10", "the name in the file is “Ben”"},
 		{unsolved, "4", "fails “The truce is adopted”"},
 		{work.and(files{"answers.yaml": "outcome: adopted"}), "6", "wrong prediction for outcome: adopted"},
-		{work.and(files{"answers.yaml": "outcome:"}), "0", "no prediction for outcome"},
+		{work.and(files{"answers.yaml": "outcome:"}), "6", "no prediction for outcome"},
 		{work.and(files{"talks.yaml": "script: ["}), "4", "talks.yaml:1:"},
 		{files{"lesson.json": work["lesson.json"], "answers.yaml": ""}, "0", "the submission is missing talks.yaml"},
 		{files{"essay.pdf": "%PDF"}, "0", "no exercise found in essay.pdf"},

@@ -1,8 +1,10 @@
 package lesson
 
 import (
+	"bytes"
 	"context"
 	"errors"
+	"reflect"
 	"strings"
 
 	"github.com/parley-sim/parley/node/textfile"
@@ -10,7 +12,7 @@ import (
 	"github.com/parley-sim/parley/scenarios/lessons"
 )
 
-// A student can no longer correct work that was handed in, so a mistyped answer costs only its own points,
+// A student can no longer correct work that was handed in, so a blank or mistyped answer costs only its own points,
 // and a scenario that cannot be read costs only those of the checks.
 
 // mistypedError is a mistake in answers.yaml, or one that makes the scenario unreadable.
@@ -23,8 +25,10 @@ type answersError struct{ error }
 
 func (e answersError) Unwrap() error { return e.error }
 
-// gradeHandedIn is like [GradeFiles]. If something is mistyped, it returns both the error and a grade for the rest.
+// gradeHandedIn is like [GradeFiles], but also grades work with blank predictions.
+// If something is mistyped, it returns both the error and a grade for the rest.
 func gradeHandedIn(ctx context.Context, l *lessons.Lesson, files map[string][]byte, player Player, o Options) (*Grade, error) {
+	o.skipsBlank = true
 	g, mistake := GradeFiles(ctx, l, files, player, o)
 	if !errors.As(mistake, new(mistypedError)) {
 		return g, mistake
@@ -39,6 +43,21 @@ func gradeHandedIn(ctx context.Context, l *lessons.Lesson, files map[string][]by
 		return g, errors.Join(mistake, g.unreadable)
 	}
 	return g, mistake
+}
+
+// isUntouched reports whether the student has neither made a prediction nor changed what the files mean.
+// Such work earns nothing, even if the exercise's original file meets a check.
+func (g *Grade) isUntouched() bool {
+	s, l := g.submission, g.Lesson
+	if g.unreadable != nil || len(g.Unanswered)+len(g.texts) < len(l.Questions) {
+		return false
+	}
+	for name, original := range l.Files {
+		if name != l.Edit && name != lessons.AnswersFile && !bytes.Equal(s.files[name], original) {
+			return false
+		}
+	}
+	return reflect.DeepEqual(partsOf(s.mine), partsOf(s.given))
 }
 
 // answersIn returns the answers in the spelling of the exercise. An unanswered question has "",

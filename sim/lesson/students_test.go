@@ -49,7 +49,7 @@ type handIn struct {
 
 // randomClass returns a class with directories, copies of them, archives and files that cannot be read.
 func randomClass(random *rand.Rand, names []string, passes files) (class files, handIns []handIn) {
-	unanswered := passes.and(files{"answers.yaml": "outcome:"}) // graded without a run
+	unanswered := passes.and(files{"answers.yaml": "outcome:"})
 	another := solved(must(lesson.Find("1"))).and(files{"answers.yaml": "stored:\nconsents:\noutcome:"})
 	pick := func(from ...string) string { return from[random.IntN(len(from))] }
 	class = files{}

@@ -108,6 +108,11 @@ func Summarize(f *Folder, g *Grade, err error) Summary {
 // isGradedInPart reports whether the work was graded although an answer or the scenario is mistyped.
 func (g *Summary) isGradedInPart() bool { return g.Error != "" && len(g.Results) > 0 }
 
+// isBlank reports whether a result is that of a question without an answer.
+func (g *Summary) isBlank(r *Result) bool {
+	return r.Kind == Question && slices.Contains(g.Unanswered, r.ID)
+}
+
 // whyNot says why the work has not passed, with or without the feedback that the student has read.
 func (g *Summary) whyNot(feedback bool) string {
 	if g.Error != "" {
@@ -119,13 +124,13 @@ func (g *Summary) whyNot(feedback bool) string {
 	if isPuzzle(g.Lesson) {
 		return g.whyUnsolved()
 	}
-	if len(g.Unanswered) > 0 {
-		return "no prediction for " + text.Join(g.Unanswered, "and")
-	}
 	var reasons []string
+	if len(g.Unanswered) > 0 {
+		reasons = append(reasons, "no prediction for "+text.Join(g.Unanswered, "and"))
+	}
 	for _, r := range g.Results {
 		switch {
-		case r.Held || r.Skipped:
+		case r.Held || r.Skipped || g.isBlank(&r):
 		case r.Kind == Question:
 			reasons = append(reasons, fmt.Sprintf("wrong prediction for %s: %s", r.ID, r.Given))
 		case r.FeedbackID == "frozen" && !feedback:
@@ -200,7 +205,7 @@ func CSV(w io.Writer, all []Summary) error {
 }
 
 // JUnit writes summaries as JUnit XML. Each summary becomes a test suite, with a test case for each
-// question and check. If questions have no answer, the suite has only these questions. If an
+// question and check. If nothing was run, the suite has only the unanswered questions. If an
 // exercise could not be graded, its suite has only one test case, with the error.
 func JUnit(w io.Writer, grades []Summary) error {
 	all := junit.Testsuites{Name: "parley lessons"}
@@ -231,6 +236,9 @@ func JUnit(w io.Writer, grades []Summary) error {
 				Failure: &junit.Result{Message: "not answered", Type: "question"}})
 		}
 		for _, r := range g.Results {
+			if g.isBlank(&r) {
+				continue
+			}
 			c := junit.Testcase{Name: r.ID, Classname: class + "." + r.Kind, Time: "0.000"}
 			switch {
 			case r.Skipped && g.Error != "":

@@ -30,6 +30,8 @@ Commands for teachers:
   pack DIR        pack it into one file, which also opens in the browser
 
 How "report" handles unusual submissions:
+  - A blank prediction loses only that question's points ("16 …"). Work with
+    no prediction and an unchanged scenario gets 0 points.
   - A mistyped answer loses only that question's points. The score gets a
     question mark ("16 ?"), the error is listed under "Not graded", and the
     exit status is 2. "check" rejects such an answer without a penalty.
