@@ -43,10 +43,10 @@ func (s *submission) checkFor(c *lessons.Check) check {
 	if how.variants == nil {
 		how.variants = func(s *submission) (all []variant) {
 			for _, r := range test.Runs {
-				all = append(all, s.variant(test, r))
+				all = append(all, s.variant(test, r, how.probes...))
 			}
 			if all == nil {
-				all = append(all, s.variant(test, lessons.Run{}))
+				all = append(all, s.variant(test, lessons.Run{}, how.probes...))
 			}
 			return all
 		}
@@ -59,11 +59,12 @@ func (s *submission) checkFor(c *lessons.Check) check {
 }
 
 // variant returns the student's file as one run of a check plays it.
-func (s *submission) variant(test *lessons.Test, r lessons.Run) variant {
+func (s *submission) variant(test *lessons.Test, r lessons.Run, probes ...lessons.Line) variant {
 	lines := slices.Clone(test.Expect)
 	for _, m := range test.Mistakes {
 		lines = append(lines, m.If...)
 	}
+	lines = append(lines, probes...)
 	v := variant{shown: s.edited(r, nil), say: r.Say}
 	if v.text = v.shown; len(lines) > 0 {
 		v.text = s.edited(r, lines)

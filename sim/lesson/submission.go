@@ -26,6 +26,7 @@ type check struct {
 	variants func(s *submission) []variant // returns the copies of the student's file to play
 	excused  func(s *submission) bool      // reports whether the file solves the task as an earlier release set it; can be nil
 	remark   func(s *submission) string    // returns what to say about the file before any feedback, or ""; can be nil
+	probes   []lessons.Line                // expectations that only collect facts for the judge; they come last in the findings
 	seeds    []int64                       // each of them is played with these seeds
 	enough   int                           // so many of these seeds must show no mistake; 0: all
 	slow     bool                          // a run of a wrong file takes long, so the other seeds are played only if the first one shows no mistake

@@ -1,7 +1,6 @@
 package lesson
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -23,7 +22,7 @@ func checksOf(number int) map[string]check {
 		8:  {"votes": {judge: votesByTreaty}, "all": {judge: allVotesByTreaty}},
 		9:  {"best": {excused: solvesFirstTask}},
 		12: {"answers": {judge: programAnswers, slow: true}, "adopted": {judge: programSucceeds("not-adopted")}, "others": {judge: programSucceeds("not-adopted-others"), few: true}},
-		13: {"rest": {judge: machinesIdle("loops"), slow: true}, "longer": {judge: machinesIdle("longer-loops"), slow: true}},
+		13: {"rest": catchesUp("loops"), "longer": catchesUp("longer-loops")},
 		14: {"recorded": {judge: moveRecorded}, "few": {judge: notAllGetEntries}},
 		15: {"alone": {remark: leftoverPolicy}, "joins": {remark: leftoverPolicy}},
 		16: {"adopted": {judge: truceWithNewMachines}, "fails": {judge: oneMoreFailure, variants: withOneMoreFailure}},
@@ -142,29 +141,6 @@ func majoritySide(s *submission, r *run) *mistake {
 		return s.mistake("kyiv-moved", nil)
 	}
 	return nil
-}
-
-// Exercise 13: catching up after a partition. Paris was the leader, and was cut off. If the new
-// leader has kept too few old log entries, it sends Paris the same snapshot again and again. This
-// is a fault of the Raft library (hashicorp/raft#697). The student changes how many entries are
-// kept.
-
-// machinesIdle returns a judge that checks that the machines became idle after all lines worked
-// again. id names the feedback if they did not.
-func machinesIdle(id string) judge {
-	return func(s *submission, r *run) *mistake {
-		trailing, back := "The default", r.Scenario.Start.Add(4*terms.Day)
-		if n := s.mine.Machines.TrailingLogs; n != nil {
-			if trailing = fmt.Sprint(*n); *n == 0 {
-				return s.mistake("none-kept", nil)
-			}
-		}
-		i := slices.IndexFunc(r.Timeline, func(it sim.Item) bool { return it.Kind == sim.ItemUnsettled && it.At >= back })
-		if i < 0 {
-			return nil
-		}
-		return s.mistake(id, r.moment(i), "text", r.Timeline[i].Text, "snapshots", r.Raft.Snapshots, "trailing", trailing)
-	}
 }
 
 // Exercise 14: an old entry. A majority has stored an entry of an earlier Raft term. This entry can

@@ -85,14 +85,16 @@ feedback:
   loops: >-
     On {day} the links work again, but Raft does not finish its work: {text}. There were {snapshots} snapshots. The follower
     installs the leader's snapshot, but keeps its own conflicting entries after it. It therefore rejects the next entry, and gets
-    the snapshot again. Which entries would the leader need in order to repair the log without a snapshot?
+    the snapshot again. To repair the log without a snapshot, both the leader and the follower must still have the last entry on
+    which their logs agree. {deleted}
   longer-loops: >-
     {trailing} is enough for the first check, but in this one both sides append more entries. On {day} Raft does not finish its
-    work: {text}. There were {snapshots} snapshots. How many entries could be appended during a real partition?
+    work: {text}. There were {snapshots} snapshots. How many entries could be appended during a real partition? Both the leader and
+    the follower must still have the last entry on which their logs agree. {deleted}
 
 hints:
-  - Run parley log loop.yaml. Which entry does Paris still have after its snapshot? What does the leader have at that index?
-  - The leader needs no snapshot if its log still reaches back to the last entry on which both logs agree.
+  - Run "parley log loop.yaml". Which entry does Paris still have after its snapshot? What does the leader have at that index?
+  - The leader needs no snapshot if its own log and the follower's both still reach back to the last entry on which they agree.
   - "The default in hashicorp/raft is trailing_logs: 10240. A large number only costs disk space."
 
 wrong:
