@@ -64,7 +64,7 @@ checks:
 feedback:
   failed: >-
     On {day} the program failed: {text}. The run ended there. For details, run it yourself:
-    parley run talks.yaml --allow-programs
+    "parley run talks.yaml --allow-programs".
   crossed: >-
     On {day} Dogwood proposed version {version}, with {terms}. Dogwood's own red lines forbid this. The first line that your
     program receives lists them (red_lines). Check them before you amend the plan.

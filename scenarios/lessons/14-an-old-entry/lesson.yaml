@@ -63,7 +63,7 @@ feedback:
     Paris's consent is committed, but your file lets Paris's entries reach every running node. Three of the five nodes are enough.
 
 hints:
-  - Run parley log term.yaml --when 'day 4 23:00'. How many nodes have an entry of term 4?
+  - Run "parley log term.yaml --when 'day 4 23:00'". How many nodes have an entry of term 4?
   - Entry 6 is committed as soon as a majority has an entry of term 4. How many more nodes need one?
   - "Remove either London or Kyiv from the list in the marked line, for example to: [london]."
 

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -174,11 +176,26 @@ func (l *lessonCall) hint(args []string) error {
 			return console.Usagef("lesson: %v", err)
 		}
 	}
-	text := fmt.Sprintf("Hint %d of %d: %s", n, len(hints), hints[n-1])
+	text := fmt.Sprintf("Hint %d of %d: %s", n, len(hints), withPasteableCommands(hints[n-1], f))
 	if n == len(hints) {
 		text += "\nThat was the last hint. To get the solution, run: " + lessonCommand("solution", args...)
 	}
 	return l.Print("%s\n", lesson.Wrap(text, l.style))
+}
+
+var quotedCommand = regexp.MustCompile(`"parley [^"\n]+"`)
+
+// withPasteableCommands marks the quoted commands of a hint, so that they are not wrapped.
+// It gives the scenario's file its path, because the student can be outside the exercise's directory.
+func withPasteableCommands(hint string, f *lesson.Folder) string {
+	path := child.Quote(advice.File(filepath.Join(f.Dir, f.Lesson.Edit)))
+	return quotedCommand.ReplaceAllStringFunc(hint, func(quoted string) string {
+		words := strings.Split(strings.Trim(quoted, `"`), " ")
+		if i := slices.Index(words, f.Lesson.Edit); i >= 0 {
+			words[i] = path
+		}
+		return advice.Quoted(strings.Join(words, " "))
+	})
 }
 
 // solution writes the solution into a folder of its own, and prints the answers to the questions.

@@ -161,6 +161,13 @@ var errands = map[string]func(d desk){
 		}
 		d.follow("lesson start", "lesson", d.width(), "--", "check", dir)
 	},
+	"hint": func(d desk) {
+		for _, exercise := range []string{"13", "14"} {
+			dir := d.name("")
+			d.output(exec.Command("parley", "lesson", "--", "start", exercise, dir))
+			d.follow("log", "lesson", d.width(), "--", "hint", dir)
+		}
+	},
 	"exercise": func(d desk) {
 		dir := d.name("")
 		d.follow("lesson check", "lesson", "--", "new", dir)
