@@ -62,6 +62,7 @@ export class Run {
     this.raftEnd = 0;
     this.clock = [];
     this.role = film.capitals.map(() => new Track([DOWN, 0]));
+    this.seesDisks = film.on !== "cluster"; // of a process, the page knows only a part of what it stores
     this.stored = film.capitals.map(() => new Track(0));
     this.logs = []; // what each capital's log has stored and removed
     this.committed = new Map(); // see committedTerm

@@ -124,11 +124,9 @@ func (m *machines) take(e *sim.Event, out *happenings) {
 		kept := max(x.applied, movesUpTo(m.record, now.snapshot)) // these moves are still in the log or in a snapshot
 		stored = min(stored, max(kept, movesUpTo(m.record, e.Index)))
 		out.Logs = append(out.Logs, [5]float64{t, place, float64(e.Index + 1), math.MaxInt32, 0})
-	case sim.EventRestored:
+	case sim.EventRestored, sim.EventApplied:
 		applied = movesUpTo(m.record, e.Index)
 		stored = max(stored, applied)
-	case sim.EventApplied:
-		applied = movesUpTo(m.record, e.Index)
 	}
 	if role == asksOnly || role == roleCode("Candidate") {
 		role = asksOnly

@@ -21,7 +21,7 @@ export class Record {
       h("header", {}, h("h3", { id: `record-${run.place}` }, "The record"), this.count),
       h("p.note", {}, "Committed moves, in log order. Each square is a capital: ",
         h("span.dots", {}, h("i.a")), " applied, ", h("span.dots", {}, h("i.s")), " stored, ",
-        h("span.dots", {}, h("i")), run.live ? " not known." : " not stored."), this.box);
+        h("span.dots", {}, h("i")), run.seesDisks ? " not stored." : " not known."), this.box);
     this.append();
     // To find the position of a row, the browser must lay out the whole table, which takes time. So
     // the table scrolls to the present row only while a reader can see the table.
@@ -107,7 +107,7 @@ export class Record {
     const { run } = this;
     const without = (have) => run.capitals.flatMap((c, j) => (have[j] > i ? [] : [c.name]));
     const words = (missing) => (missing.length ? (missing.length === run.capitals.length ? "nobody" : `all but ${and(missing)}`) : "all");
-    const stored = run.live ? "known to be stored" : "stored"; // a node without a leader may have another entry at that index
+    const stored = run.seesDisks ? "stored" : "known to be stored";
     setText(this.rows[i].words, `${stored} by ${words(without(this.stored))}, applied by ${words(without(this.applied))}`);
   }
 

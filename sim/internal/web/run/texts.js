@@ -60,7 +60,7 @@ function copyOf(run, band) {
     return band.version ? `${stored}. It has applied ${versionOf(band)}` : stored;
   }
   if (band.version) return versionOf(band);
-  return run.live ? "not applied this plan" : "no copy of this plan";
+  return run.seesDisks ? "no copy of this plan" : "not applied this plan";
 }
 
 export class Texts {

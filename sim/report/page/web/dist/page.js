@@ -513,6 +513,7 @@
       this.raftEnd = 0;
       this.clock = [];
       this.role = film2.capitals.map(() => new Track([DOWN, 0]));
+      this.seesDisks = film2.on !== "cluster";
       this.stored = film2.capitals.map(() => new Track(0));
       this.logs = [];
       this.committed = /* @__PURE__ */ new Map();
@@ -1728,7 +1729,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       put(this.picture, this.network.svg, this.network.legend);
       this.wires.classList.toggle("wide", run.capitals.length > FEW);
       this.wires.classList.toggle("middle", run.capitals.length > 4 && run.capitals.length <= FEW);
-      this.logs = run.logs.length || run.live ? new Logs(run, this.details) : null;
+      this.logs = run.seesDisks && run.logs.length || run.live ? new Logs(run, this.details) : null;
       if (this.logs) this.logs.width = width;
       const keepers = run.capitals.length === 1 ? "1 node keeps" : `${run.capitals.length} nodes keep`;
       put(this.rest, this.logs?.el ?? h("h2", {}, `${keepers} the record`));
@@ -2197,7 +2198,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
           h("span.dots", {}, h("i.s")),
           " stored, ",
           h("span.dots", {}, h("i")),
-          run.live ? " not known." : " not stored."
+          run.seesDisks ? " not stored." : " not known."
         ),
         this.box
       );
@@ -2285,7 +2286,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const { run } = this;
       const without = (have) => run.capitals.flatMap((c, j) => have[j] > i ? [] : [c.name]);
       const words = (missing) => missing.length ? missing.length === run.capitals.length ? "nobody" : `all but ${and(missing)}` : "all";
-      const stored = run.live ? "known to be stored" : "stored";
+      const stored = run.seesDisks ? "stored" : "known to be stored";
       setText(this.rows[i].words, `${stored} by ${words(without(this.stored))}, applied by ${words(without(this.applied))}`);
     }
     keepInView(row2) {
@@ -2380,7 +2381,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       return band.version ? `${stored}. It has applied ${versionOf(band)}` : stored;
     }
     if (band.version) return versionOf(band);
-    return run.live ? "not applied this plan" : "no copy of this plan";
+    return run.seesDisks ? "no copy of this plan" : "not applied this plan";
   }
   var Texts = class {
     /** @param {boolean} hasBar false if another page takes the clicks on the bar */
