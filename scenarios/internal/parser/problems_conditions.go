@@ -9,6 +9,7 @@ import (
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // This file answers mistakes in conditions. Where it cannot know the meaning, it shows a form, and nothing to paste.
@@ -110,6 +111,8 @@ func (p *Parser) runKeyCure(v syntax.Value, e syntax.Entry) string {
 	switch {
 	case !slices.Contains(runKeys, e.Key) || p.namesTerm(e.Key):
 		return ""
+	case e.Key == "within" && !isScenarioTime(e.Value.Text):
+		return p.withinCure(e)
 	case isClaim && e.Key == "within" && v.Has("consented"):
 		return p.withinCure(e) + "; to set a deadline for a consent, use {recorded: consent, by: CAPITAL, " + e.Pair() + "}"
 	case isClaim && e.Key == "within":
@@ -127,11 +130,17 @@ func (p *Parser) runKeyCure(v syntax.Value, e syntax.Entry) string {
 
 // withinCure is for "within" in a claim that has no time limit.
 func (p *Parser) withinCure(e syntax.Entry) string {
-	if p.inWhen {
+	switch {
+	case !isScenarioTime(e.Value.Text):
+		return `remove "within"; a limit in Raft time is a separate expectation, such as {slowest: failover, under: 3s}`
+	case p.inWhen:
 		return "to test the condition from that time on, add at: " + e.Value.YAML() + ` next to "when"`
 	}
 	return "to check the condition at that time, use at: " + e.Value.YAML()
 }
+
+// isScenarioTime reports whether a text is written as a time of the scenario: a duration, a day or a date.
+func isScenarioTime(text string) bool { return isLength(text) || NotationOf(text) != model.AsOffset }
 
 // claimCure rewrites an entry such as veto: truce, vetoed: truce or truce: vetoed. For others, it returns "".
 func (p *Parser) claimCure(e syntax.Entry, takesMoves bool) string {

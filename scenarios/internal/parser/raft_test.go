@@ -56,3 +56,27 @@ func TestATermOrAPlanCanBeNamedSlowest(t *testing.T) {
 		}
 	}
 }
+
+func TestTheHintOnWithinCanBeFollowed(t *testing.T) {
+	for _, claim := range []string{"node: north, role: follower", "logs: equal", "consented: north"} {
+		for _, limit := range []string{"200ms", "soon", "5s", "2d", "day 3"} {
+			file := func(rest string) []byte {
+				return []byte(threeNodes + "script: [{propose: truce, by: north}]\nexpect: [{" + claim + rest + "]")
+			}
+			_, err := parser.Parse("test.yaml", file(", within: "+limit+"}"))
+			if err == nil {
+				t.Fatalf("%s: within: %s is accepted", claim, limit)
+			}
+			cure := ", at: " + limit + "}"
+			if !strings.Contains(err.Error(), "use at: "+limit) {
+				_, example, _ := strings.Cut(err.Error(), `remove "within"; a limit in Raft time is a separate expectation, such as `)
+				if cure = "}, " + example; example == "" {
+					t.Fatalf("%s: no hint to follow in %v", claim, err)
+				}
+			}
+			if _, after := parser.Parse("test.yaml", file(cure)); after != nil {
+				t.Errorf("following the hint of\n%v\ngives\n%v", err, after)
+			}
+		}
+	}
+}
