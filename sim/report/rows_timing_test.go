@@ -21,7 +21,7 @@ func TestEachViewShowsTheTimesOfARun(t *testing.T) {
 	run := playOnMachines(t, threeNodesAnd+racesACrash)
 	failover, commit := sim.Seconds(run.Report.Failovers[0].Took), sim.Seconds(run.Report.Commits[0].Took)
 	both := "failover " + failover + " · commit " + commit + " (C's statement)"
-	const clock = "in Raft time, with a timeout of 1 s; a cluster's is 550 ms"
+	const clock = "in Raft time, with an election timeout of 1 s; a cluster's is 550 ms"
 	wide := report.Options{Width: 200}
 	for got, wants := range map[string][]string{
 		text(t, run, wide):  {"term 2 ─", "term 3, after " + failover, "Slowest " + both, clock},
@@ -35,7 +35,7 @@ func TestEachViewShowsTheTimesOfARun(t *testing.T) {
 	}
 	run.Report.On = string(sim.Cluster)
 	run.Scenario.Expect = playOnMachines(t, threeNodesAnd+racesACrash+limitsBoth).Scenario.Expect
-	if got := text(t, run, wide); !strings.Contains(got, "in real time, with a timeout of 550 ms") {
+	if got := text(t, run, wide); !strings.Contains(got, "in real time, with an election timeout of 550 ms") {
 		t.Errorf("want the timeout of a cluster in\n%s", got)
 	}
 }
@@ -90,5 +90,46 @@ func TestJSONHasTheSlowestTimes(t *testing.T) {
 	run.NoMachines = true
 	if got := read(); got != nil {
 		t.Errorf("without the nodes: got %v", got)
+	}
+}
+
+func TestTheSlowestRowHasOnlyRaftTimes(t *testing.T) {
+	for script, want := range map[string]string{
+		"[{at: day 2, crash: [a, b]}]":          "Slowest failover never ended\n",
+		"[{at: day 2, crash: [a, b], for: 3d}]": "Slowest failover waited until day 5 00:00\n",
+
+		"[{say: Hello, by: c}, {at: day 2, crash: [a, b], for: 3d}]": "Slowest failover waited until day 5 00:00 · commit 0.0",
+	} {
+		got := text(t, playOnMachines(t, threeNodesAnd+script+limitsBoth), report.Options{Width: 200})
+		if !strings.Contains(got, want) || strings.Contains(got, "in Raft time, with") != strings.Contains(want, "commit") {
+			t.Errorf("want %q, and the clock only below a time, in\n%s", want, got)
+		}
+	}
+}
+
+func TestARunThatSkippedFaultsIsNotCalledFaultless(t *testing.T) {
+	for script, isFaultless := range map[string]bool{followsACrash: false, "[{say: Hello, by: c}]": true} {
+		s := parse(t, threeNodesAnd+script+limitsBoth)
+		r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := text(t, &report.Run{Scenario: s, Seed: s.Seed, On: r.On, Report: r}, report.Options{})
+		if strings.Contains(got, "The run had no faults.") != isFaultless {
+			t.Errorf("with %s: got\n%s", script, got)
+		}
+	}
+}
+
+func TestTheLastLineCountsTheFailuresThatAreLeftOut(t *testing.T) {
+	for expect, want := range map[string]string{
+		limitsBoth: ": 2 technical expectations did not hold\n",
+		"\nexpect: [{slowest: failover, under: 9s}, {node: c, role: down}]": ": 1 technical expectation did not hold\n",
+	} {
+		run := playOnMachines(t, threeNodesAnd+followsACrash+expect)
+		run.NoMachines = true
+		if got := text(t, run, report.Options{}); !strings.HasSuffix(got, want) {
+			t.Errorf("want %q at the end of\n%s", want, got)
+		}
 	}
 }

@@ -228,7 +228,7 @@ func (p *Parser) slow(out *model.Fault, f, v syntax.Value) {
 	}
 	out.By = p.raftTime(by, time.Microsecond, time.Hour)
 	if trip := out.RoundTrip(); trip >= model.RaftPatience {
-		p.Warn(by, "this link is too slow for elections and commits (round trip: %v, Raft timeout: %v); use a delay below %v, "+
+		p.Warn(by, "this link is too slow for elections and commits (round trip: %v, request timeout: %v); use a delay below %v, "+
 			`or use "cut" to block all traffic`,
 			trip, model.RaftPatience, model.RaftPatience/(trip/out.By))
 	}
