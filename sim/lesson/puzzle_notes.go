@@ -66,6 +66,18 @@ var teaching = map[string]struct {
 		"Cut Kyiv off, veto at London, and keep going until Paris has applied the veto. Take a snapshot at Paris. " +
 			"Cut London off, heal the link between Paris and Kyiv, and elect Paris.",
 		"Students take the snapshot before Paris knows that the veto is committed, so that entry stays in its log."},
+	"p-behind": {10,
+		"Cut Kyiv off, veto at London, and let the veto commit. Heal the link between Paris and Kyiv, and elect Kyiv.",
+		"Students reconnect Kyiv and click Next before they time it out. Kyiv then catches up, so its election breaks nothing."},
+	"p-mismatch": {20,
+		"Cut London off, and veto there. Elect Paris, and keep going until Kyiv has its no-op. Elect Kyiv, reconnect London, " +
+			"and let Kyiv's entry 5 reach it.",
+		"Students reconnect London after only one election. Paris then sends its entry 4, which replaces the veto as usual. " +
+			"The conflict must be at prevLogIndex, so it takes a second election."},
+	"p-unsaved": {15,
+		"Cut Kyiv off, veto at London, and stop as soon as London commits the veto. Crash and restart Paris. " +
+			"Heal the link between Paris and Kyiv, and elect Kyiv.",
+		"Students crash Paris after it has learned that the veto is committed. Paris has then saved the entry, and refuses Kyiv."},
 }
 
 // PuzzleNotes returns the teacher's notes on the puzzle that [FindPuzzle] finds for a word, or "".

@@ -89,7 +89,7 @@ func (l *lessonCall) list([]string) error {
 			"points": x.Points(), "folder": x.Folder(), "courses": x.Courses})
 		text += fmt.Sprintf("%2d  %-45s %3d min  %s\n    %s\n", x.Number, x.Title, x.Minutes, strings.Join(x.Courses, ", "), x.Teaches)
 	}
-	text += "\nFor fifteen Raft puzzles, run \"parley stage\" and click Puzzles.\n"
+	text += "\nFor eighteen Raft puzzles, run \"parley stage\" and click Puzzles.\n"
 	return l.Output(l.c, list, text+"To start the first exercise: parley lesson start 1\n")
 }
 

@@ -91,5 +91,5 @@ func exerciseOrPuzzle(word string) (*lessons.Lesson, error) {
 }
 
 func noSuchPuzzle(label string) error {
-	return console.Usagef("lesson: unknown puzzle %q (available: P1 to P15)", label)
+	return console.Usagef("lesson: unknown puzzle %q (available: P1 to P18)", label)
 }

@@ -22,7 +22,7 @@ Examples:
   parley stage puzzles     open the list of puzzles
   parley stage --no-open   print the URL without opening a browser
 
-Click Puzzles for fifteen student puzzles. Progress is saved to
+Click Puzzles for eighteen student puzzles. Progress is saved to
 parley/puzzles.json in your configuration directory.
 
 Only this machine can open the page. Press Ctrl-C to stop.

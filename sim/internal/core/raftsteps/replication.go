@@ -8,8 +8,17 @@ import (
 // Commits is the step of a leader whose commit index rises. The parameter "by" is the machine whose
 // answer has completed the majority, or Nobody.
 func (n Names) Commits(leader, by int, index, term uint64) Step {
+	return n.commits(leader, by, index, term, "stored")
+}
+
+// CommitsUnsaved is [Names.Commits] for machines that can lose an entry after they have acknowledged it.
+func (n Names) CommitsUnsaved(leader, by int, index, term uint64) Step {
+	return n.commits(leader, by, index, term, "acknowledged")
+}
+
+func (n Names) commits(leader, by int, index, term uint64, verb string) Step {
 	s := Step{Head: fmt.Sprintf("%s's commit index rises to %d", n[leader], index),
-		Why: fmt.Sprintf("a majority has stored entry %d, which is from %s's own term (%d)", index, n[leader], term)}
+		Why: fmt.Sprintf("a majority has %s entry %d, which is from %s's own term (%d)", verb, index, n[leader], term)}
 	if by != Nobody {
 		s.Why = fmt.Sprintf("after %s's response, %s knows that %s", n[by], n[leader], s.Why)
 		s.Arrows = []Arrow{{From: by, To: leader, Label: "stored"}}

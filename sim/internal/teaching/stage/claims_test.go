@@ -23,6 +23,8 @@ type moment struct {
 	before, now [capitals]truth
 	frame       *Frame
 	history     *history
+	referee     *referee    // only while a rule is off
+	sent        map[int]any // only then: the bodies of the messages, by id
 
 	subject int   // the first capital that the step names
 	who     []int // the capitals in the words that are checked
@@ -38,7 +40,7 @@ type claim struct {
 }
 
 // claims has each sentence that the stage can say.
-var claims = slices.Concat(snapshotClaims, rareSnapshotClaims, memberClaims, basicClaims)
+var claims = slices.Concat(ruleClaims, rareRuleClaims, snapshotClaims, rareSnapshotClaims, memberClaims, basicClaims)
 
 var basicClaims = []claim{
 	{`@ starts term # as a candidate and votes for itself: its election timer has run out.`, func(m *moment) bool {
@@ -135,6 +137,7 @@ var basicClaims = []claim{
 		`( (It was|They were) never committed)?`, func(m *moment) bool {
 		first, old := m.n[0], m.n[2]
 		wasCommitted := first <= len(m.history.committed) && int(m.history.committed[first-1].Term) == old
+		wasCommitted = wasCommitted || m.referee != nil && m.referee.isCommitted(first, old)
 		return len(m.was().log) == m.n[1] && m.was().termAt(first) == old && m.is().termAt(first) == m.n[4] && old != m.n[4] &&
 			m.has("never") != wasCommitted
 	}},
@@ -142,7 +145,9 @@ var basicClaims = []claim{
 	{`A majority has entry #, but @ cannot commit it yet: the entry is from term #, and @ is leader in term #. The entry can only be committed along with a later entry from the leader's own term.`, func(m *moment) bool {
 		return m.is().role == "leader" && m.is().term == m.n[2] && m.n[1] < m.n[2] && m.copies(m.n[0], m.n[1]) >= m.is().majority() && len(m.history.committed) < m.n[0]
 	}},
-	{`@ learns that @ has entry #.`, func(m *moment) bool { return m.is().role == "leader" && m.is().commit == m.was().commit }},
+	{`@ learns that @ has entry #.`, func(m *moment) bool {
+		return m.is().role == "leader" && m.is().commit == m.was().commit && m.frame.Without != entryStorage
+	}},
 	{`The entry is already committed.`, func(m *moment) bool { return m.was().commit >= numbersIn(m.frame.Head)[0] }},
 	{`The entry is known to be in # (of the # members' )?logs; it must be in # to be committed.`, func(m *moment) bool {
 		leader, index, needed := m.is(), numbersIn(m.frame.Head)[0], m.n[len(m.n)-1]
@@ -209,7 +214,7 @@ var basicClaims = []claim{
 		return m.is().role == "down" && m.noLogChanges() && m.is().term == m.was().term && m.is().votedFor == m.was().votedFor
 	}},
 	{`@ restarts as a follower in term #. The node still has its log, but does not know which entries are committed.`, func(m *moment) bool {
-		if m.is().snapshot > 0 || m.is().applied > 0 {
+		if m.is().snapshot > 0 || m.is().applied > 0 || m.referee != nil && m.referee.hasLostEntries[m.subject] {
 			return false
 		}
 		return m.is().role == "follower" && m.is().term == m.n[0] && m.is().commit == 0 && m.noLogChanges()
@@ -295,7 +300,11 @@ func numbersIn(words string) (all []int) {
 func (m *moment) was() truth            { return m.before[m.subject] }
 func (m *moment) is() truth             { return m.now[m.subject] }
 func (m *moment) has(words string) bool { return strings.Contains(m.words, words) }
-func (m *moment) grants() bool          { return !strings.Contains(m.frame.Head, "does not") }
+
+// grants reports whether the reason in a step is one for a vote, and not for a real or a waived refusal.
+func (m *moment) grants() bool {
+	return !strings.Contains(m.frame.Head, "does not") && !(m.frame.Waived && m.frame.Without == restriction)
+}
 
 func (m *moment) each(some []int, is func(int) bool) bool {
 	return !slices.ContainsFunc(some, func(c int) bool { return !is(c) })
@@ -323,7 +332,8 @@ func (m *moment) hasJustSentTo(c int) bool {
 func (m *moment) mayHaveVotes(votes int) bool {
 	return votes <= len(those(func(c int) bool {
 		order := cmp.Compare(m.now[c].term, m.is().term)
-		return order > 0 || order == 0 && m.now[c].votedFor == m.subject
+		hasForgotten := m.referee != nil && slices.Contains(m.referee.votes[[2]int{c, m.is().term}], m.subject)
+		return order > 0 || order == 0 && m.now[c].votedFor == m.subject || hasForgotten
 	}))
 }
 

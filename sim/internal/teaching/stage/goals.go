@@ -212,6 +212,18 @@ func twoWinners(s *Stage) []Tick {
 	return ticks
 }
 
+// breaksRaft is the goal of a puzzle without a rule. Play ends at any violation, so any violation must solve it.
+// The text says what the missing rule would have prevented, which precedes every violation.
+func breaksRaft(waived string) func(*Stage) []Tick {
+	return func(s *Stage) []Tick {
+		violated := Tick{Text: "Then: a property of figure 3 is violated"}
+		if s.hasEnded() {
+			violated.Held, violated.Now = true, s.safety.violation.property
+		}
+		return []Tick{{Text: "First: " + waived, Held: s.safety.wasWaived}, violated}
+	}
+}
+
 // hasCommitted reports whether a log has a committed entry of which something is true.
 func (s *Stage) hasCommitted(is func(index uint64, e entry) bool) bool {
 	for _, n := range s.shown {

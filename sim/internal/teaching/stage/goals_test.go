@@ -71,6 +71,11 @@ func TestNearMisses(t *testing.T) {
 		{"p-empty", "i2v0n4i0h12t1n3z1", "---", "the snapshot follows the election"},
 		{"p-empty", "i2v0n4z1z2i0h12t1n3", "x--", "the voter has no entries"},
 		{"p-empty", "z1t1n3", "xx-", "the voter is not behind"},
+		{"p-behind", "i2v0n3r2n9t2n3", "--", "Kyiv has caught up"},
+		{"p-behind", "i0v0h02t2n4", "x-", "the veto was never committed"},
+		{"p-mismatch", "i0v0t1n7r0n20", "--", "the conflict is among the sent entries"},
+		{"p-unsaved", "i2v0n9c1s1h12t2n3", "--", "Paris has saved the veto"},
+		{"p-unsaved", "i0v0c0t1n9", "x-", "the lost veto was never committed"},
 	} {
 		t.Run(c.id+" "+c.why, func(t *testing.T) {
 			v, got := verdictOn(t, c.id, c.clicks), ""

@@ -80,7 +80,7 @@ func (n truth) majority() int     { return len(n.members)/2 + 1 }
 // namesOtherMembers reports whether the words list the subject's other members. Words without names mean all nodes.
 func (m *moment) namesOtherMembers() bool {
 	if len(m.who) == 0 {
-		return len(m.is().members) == capitals
+		return len(m.is().members) == len(others())
 	}
 	return slices.Equal(m.who, those(func(c int) bool { return c != m.subject && m.is().counts(c) }))
 }

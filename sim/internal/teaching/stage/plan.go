@@ -144,6 +144,11 @@ func (p *plan) isCommitted(index, term uint64) bool {
 	return index <= p.applied && p.termOf[index-1] == term
 }
 
+// isContinuedBy reports whether a node's log has the last entry that was applied. Without a rule, a leader may lack it.
+func (p *plan) isContinuedBy(n state) bool {
+	return p.applied == 0 || p.isCommitted(p.applied, n.termAt(p.applied))
+}
+
 // apply applies a log up to an index, and says in sentences what that means for the plan.
 func (p *plan) apply(log []entry, commit uint64, names raftsteps.Names) (said []string) {
 	var counted, refused []string

@@ -63,6 +63,7 @@ func (s *Stage) click(p Press) []Frame {
 		return nil
 	}
 	s.clicks, s.frames, s.ended = append(s.clicks, p), nil, nil
+	clicked := routeOf(s.numbered(p.Message))
 	switch p.Do {
 	case "next":
 		s.play()
@@ -76,6 +77,7 @@ func (s *Stage) click(p Press) []Frame {
 		s.act(p)
 	}
 	s.watch()
+	s.notePlayed(p, clicked)
 	if s.isStill = len(s.frames) == 0; s.isStill {
 		return nil
 	}
@@ -94,7 +96,7 @@ func (s *Stage) click(p Press) []Frame {
 
 // announceTimer completes the last step before a click.
 func (s *Stage) announceTimer(f *Frame) {
-	if c, found := s.nextTimer(); found {
+	if c, found := s.nextTimer(); found && !s.hasEnded() {
 		f.Timer = s.names[c]
 	}
 	if f.Clock != nil && s.isCued() { // a scene's own action takes no time
@@ -172,7 +174,7 @@ func (s *Stage) act(p Press) {
 		n.process = startProcess(idOf(c), n.disk, s.plan.conference)
 		_, now := s.look(c)
 		step := raftsteps.Step{Head: fmt.Sprintf("%s restarts as a follower in term %d", name, now.term)}
-		step = withRecovery(step, now)
+		step = s.withRestoredLog(step, now)
 		if !now.counts(c) {
 			step = step.And("It does not count itself, so hashicorp/raft gives it no election timer.")
 		}

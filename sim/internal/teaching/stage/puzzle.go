@@ -89,12 +89,18 @@ func PuzzleNamed(id string) *Puzzle {
 
 func puzzleIn(scene string) *Puzzle { return PuzzleNamed(strings.TrimSuffix(scene, shownSuffix)) }
 
+// play makes the clicks of a start in free play. The caller must call Close.
+func (st start) play() (*Stage, []Frame) {
+	clicks, err := parseClicks(st.clicks, st.size)
+	must(err)
+	s, frames, err := replay(address{scene: fmt.Sprint(noScene, st.size), clicks: clicks}, false)
+	must(err)
+	return s, frames
+}
+
 // open plays the start. Its messages keep their numbers, and the first frame has their contents.
 func (p *Puzzle) open(scene string) (*Stage, Frame) {
-	clicks, err := parseClicks(p.start.clicks, p.start.size)
-	must(err)
-	s, frames, err := replay(address{scene: fmt.Sprint(noScene, p.start.size), clicks: clicks}, false)
-	must(err)
+	s, frames := p.start.play()
 	s.puzzle, s.began = p, scene
 	s.clicks, s.ended, s.isStill = nil, nil, false
 	s.steps, s.lastClick = 1, 0
@@ -154,6 +160,9 @@ func (s *Stage) judge() {
 		holds = holds && t.Held
 	}
 	s.verdict = &Verdict{Ticks: ticks, Solved: holds || s.isSolved(), End: s.whyEnded()}
+	if s.hasEnded() {
+		s.verdict.WithAllRules = s.withAllRules()
+	}
 	if !s.isSolved() && s.puzzle.deadEnd != nil {
 		s.verdict.DeadEnd = s.puzzle.deadEnd(s)
 	}

@@ -21,7 +21,7 @@ func TestEachPuzzleNeedsItsMoves(t *testing.T) {
 		for range 5 {
 			later = append(later, do(t, s, Press{Do: "run"})...)
 		}
-		if stops := later == nil; stops != p.Forgets || !s.isSolved() || s.verdict.DeadEnd != "" {
+		if stops := later == nil; stops != (p.Without != "") || !s.isSolved() || s.verdict.DeadEnd != "" {
 			t.Errorf("%s goes on for %d steps, to %+v", p.ID, len(later), s.verdict)
 		}
 		if v, err := p.Judge(p.ID + ".0.n80"); err != nil || v.Solved {
@@ -92,7 +92,7 @@ func BenchmarkPuzzleClick(b *testing.B) {
 	defer house.Close()
 	for b.Loop() {
 		for _, p := range puzzles {
-			if p.Forgets { // free play has no such disk
+			if p.Without != "" { // its last click also replays all others
 				continue
 			}
 			solution, _ := parseAddress(p.Solution)

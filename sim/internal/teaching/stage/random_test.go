@@ -56,7 +56,8 @@ func truthOf(s *Stage) (all [capitals]truth) {
 			all[c].applied = int(n.process.raft.AppliedIndex())
 		}
 		if all[c].role == "leader" {
-			all[c].next, all[c].match = progressOf(n.process.raft, c)
+			next, match := progressOf(n.process.raft, c)
+			all[c].next, all[c].match = next[:len(s.nodes)], match[:len(s.nodes)]
 		}
 	}
 	return all
@@ -323,10 +324,12 @@ func differs(f *Frame, now [capitals]truth) string {
 		got := []any{n.Role, int(n.Term), int(n.Commit), int(n.Last), slices.Index(capitalNames, n.VotedFor), n.Votes > 0}
 		want := []any{now[c].role, now[c].term, now[c].commit, len(now[c].log), now[c].votedFor, now[c].role == "candidate"}
 		got, want = append(got, int(n.Applied), n.Next, n.Match), append(want, now[c].applied, now[c].next, now[c].match)
-		got = append(got, f.Members.Nodes[c].Counts, f.Members.Nodes[c].Majority)
-		want = append(want, now[c].members, now[c].majority())
-		got = append(got, int(f.Snapshots[c].Index), int(f.Snapshots[c].Term))
-		want = append(want, now[c].snapshot, now[c].snapshotTerm)
+		if f.Without == "" {
+			got = append(got, f.Members.Nodes[c].Counts, f.Members.Nodes[c].Majority)
+			want = append(want, now[c].members, now[c].majority())
+			got = append(got, int(f.Snapshots[c].Index), int(f.Snapshots[c].Term))
+			want = append(want, now[c].snapshot, now[c].snapshotTerm)
+		}
 		for i, e := range n.Entries {
 			got, want = append(got, int(e.Term)), append(want, now[c].termAt(int(f.First)+i))
 		}

@@ -108,7 +108,10 @@ func (s *Stage) appendEntries(m *message, r *raft.AppendEntriesRequest) {
 	}
 	step = withNewTerm(step, before, now)
 	step = s.withNewMembers(step, before, now)
-	if now.commit > before.commit {
+	switch {
+	case now.commit > before.commit && s.off == consistency: // its entry at that index may not be the committed one
+		step = step.And("It raises its commit index to %d.", now.commit)
+	case now.commit > before.commit:
 		step = step.And("It learns that entry %d is committed.", now.commit)
 	}
 	if m.isLate() {
@@ -191,6 +194,9 @@ func (s *Stage) hearFollower(m *message, answer *raft.AppendEntriesResponse) {
 	case now.commit > before.commit:
 		n.acked[m.from], n.next[m.from] = last, last+1
 		step = s.names.Commits(c, m.from, now.commit, now.term)
+		if s.off == entryStorage {
+			step = s.names.CommitsUnsaved(c, m.from, now.commit, now.term)
+		}
 		if now.role == raft.Leader {
 			s.tellCommit(c, step)
 		} else {
@@ -211,6 +217,9 @@ func (s *Stage) hearFollower(m *message, answer *raft.AppendEntriesResponse) {
 	default:
 		n.acked[m.from], n.next[m.from] = last, last+1
 		step.Head = fmt.Sprintf("%s learns that %s has entry %d", name, follower, last)
+		if s.off == entryStorage {
+			step.Head = fmt.Sprintf("%s learns that %s has acknowledged entry %d", name, follower, last)
+		}
 		if last <= now.commit {
 			step = step.And("The entry is already committed.")
 		} else if now.termAt(last) == now.term {
@@ -224,6 +233,9 @@ func (s *Stage) hearFollower(m *message, answer *raft.AppendEntriesResponse) {
 func (s *Stage) withCopies(step raftsteps.Step, leader int, index uint64) raftsteps.Step {
 	members := s.shown[leader].members()
 	copies := members.count(func(c int) bool { return c == leader || s.nodes[leader].acked[c] >= index })
+	if s.off == entryStorage {
+		return step.And("With its own, it has %d of the %d acknowledgments that commit the entry.", copies, members.majority())
+	}
 	logs := text.Count(copies, "log")
 	if members.size() < len(s.nodes) {
 		logs = fmt.Sprintf("%d of the %d members' logs", copies, members.size())
@@ -238,7 +250,9 @@ func (s *Stage) withCopies(step raftsteps.Step, leader int, index uint64) raftst
 // tellCommit applies what a leader has just committed, and makes that step.
 func (s *Stage) tellCommit(leader int, step raftsteps.Step) {
 	now := s.shown[leader]
-	step.More = append(step.More, s.plan.apply(now.log, now.commit, s.names)...)
+	if s.plan.isContinuedBy(now) { // otherwise, play ends with this click
+		step.More = append(step.More, s.plan.apply(now.log, now.commit, s.names)...)
+	}
 	f := s.tell(step)
 	f.show(s, now.commit)
 	f.Decided = true

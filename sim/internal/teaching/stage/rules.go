@@ -52,7 +52,7 @@ func switchIn(scene string) (rest string, off Switch) {
 
 // switchOff takes a rule from nodes that are at rest.
 func (s *Stage) switchOff(r Rule) {
-	s.off, s.safety = r, &safety{}
+	s.off, s.safety = r, newSafety()
 	s.noteHistory()
 }
 
@@ -75,13 +75,20 @@ func (s *Stage) withMissingRule(step raftsteps.Step, vote ballot, reason raftste
 		}
 		step.Why = "it has not voted for another node in this term, and does not compare logs"
 	case voteStorage:
-		forgotten := s.those(func(c int) bool { return c != vote.candidate && s.safety.hasVoted(vote.term, vote.voter, c) })
-		if isWaived = len(forgotten) > 0; isWaived {
-			step.Why = "its disk has no other vote for this term, and the candidate's log is at least as up-to-date as its own"
-			step = step.And("With its vote saved, it would have refused: it voted for %s in term %d.", s.names.List(forgotten), vote.term)
+		first := slices.IndexFunc(s.safety.ballots, func(b ballot) bool { return b.term == vote.term && b.voter == vote.voter })
+		if isWaived = first >= 0; isWaived {
+			step = step.And("With its vote saved, it would have refused: it has already voted for %s in term %d.",
+				s.nameChosen(vote.voter, s.safety.ballots[first].candidate), vote.term)
 		}
 	}
 	return step, isWaived
+}
+
+func (s *Stage) nameChosen(voter, candidate int) string {
+	if voter == candidate {
+		return "itself"
+	}
+	return s.names[candidate]
 }
 
 // waivesCheck reports whether a node will accept a request only because it does not compare prevLogTerm.
@@ -115,9 +122,11 @@ func (s *Stage) crashDisk(c int) (kept string, isLost bool) {
 	n, before := s.nodes[c], s.shown[c]
 	n.saved = max(n.saved, before.commit)
 	switch {
+	case s.off == voteStorage && before.vote == raftsteps.Nobody:
+		return "Its faulty disk keeps its log and term, and has no vote to lose.", false
 	case s.off == voteStorage:
 		must(n.disk.SetUint64([]byte("LastVoteTerm"), 0)) // hashicorp/raft's key for the term of its vote
-		return "Its faulty disk keeps its log and term, but loses its vote.", before.vote != raftsteps.Nobody
+		return "Its faulty disk keeps its log and term, but loses its vote.", true
 	case s.off == entryStorage && n.saved < before.last():
 		must(n.disk.DeleteRange(n.saved+1, before.last()))
 		lost := raftsteps.Entries(n.saved+1, before.last())
@@ -127,4 +136,12 @@ func (s *Stage) crashDisk(c int) (kept string, isLost bool) {
 		return "Its snapshot, log, term and vote are saved on disk.", false
 	}
 	return "Its log, term and vote are saved on disk.", false
+}
+
+// withRestoredLog adds what a restarted node finds on its disk.
+func (s *Stage) withRestoredLog(step raftsteps.Step, now state) raftsteps.Step {
+	if s.off != entryStorage {
+		return withRecovery(step, now)
+	}
+	return step.And("Its faulty disk has saved %s. Its commit index starts again at 0.", raftsteps.Entries(1, now.last()))
 }

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/hashicorp/raft"
-
 	"github.com/parley-sim/parley/sim/internal/core/raftsteps"
 )
 
@@ -24,11 +22,22 @@ type safety struct {
 	commitments []commitment
 	applied     []application // by index: the first one
 
-	// firsthand has, for each node, the entries of its log that it stored in their own term. Only those copies
-	// commit an entry (§5.4.2).
-	firsthand [mostNodes][]raftsteps.End
+	// firsthand has, by node and term, the last entry of the node's log that it stored while it was in the entry's term.
+	// Only such copies commit an entry (§5.4.2).
+	firsthand [mostNodes]map[uint64]uint64
+
+	checkedWins int  // how many were compared with the commitments
+	wasWaived   bool // the missing rule would have acted in some step
 
 	violation *violation // the first, with which play has ended
+}
+
+func newSafety() *safety {
+	h := &safety{}
+	for c := range h.firsthand {
+		h.firsthand[c] = map[uint64]uint64{}
+	}
+	return h
 }
 
 // ballot is a vote that a node has given.
@@ -46,8 +55,9 @@ type win struct {
 
 // commitment is the beginning of a log that was committed in a term, even if no node knew.
 type commitment struct {
-	term uint64
-	log  []entry
+	term      uint64
+	log       []entry
+	isChecked bool // it was compared with the first checkedWins wins
 }
 
 // application is an entry that a node has applied.
@@ -72,7 +82,8 @@ func (h *safety) hasVoted(term uint64, voter, candidate int) bool {
 
 // isCommitted reports whether the entry of an index and a term was committed. It is false for a nil history.
 func (h *safety) isCommitted(index, term uint64) bool {
-	return h != nil && slices.ContainsFunc(h.commitments, func(c commitment) bool { return state{log: c.log}.termAt(index) == term })
+	hasEntry := func(c commitment) bool { return index <= uint64(len(c.log)) && c.log[index-1].term == term }
+	return h != nil && slices.ContainsFunc(h.commitments, hasEntry)
 }
 
 // watch ends play if a click has violated a property, because the captions and Stage.plan assume that Raft is safe.
@@ -81,6 +92,9 @@ func (s *Stage) watch() {
 		return
 	}
 	s.noteHistory()
+	if slices.ContainsFunc(s.frames, func(f Frame) bool { return f.Waived }) {
+		s.safety.wasWaived = true
+	}
 	v := s.findViolation()
 	if v == nil {
 		return
@@ -115,28 +129,33 @@ func (s *Stage) noteHistory() {
 		}
 	}
 	for c, n := range s.shown {
-		for _, e := range h.firsthand[c] {
-			holders := s.those(func(other int) bool { return slices.Contains(h.firsthand[other], e) })
-			if len(holders) >= s.fixedMajority() {
-				h.noteCommitment(n.log[:e.Index])
-			}
+		if last := min(s.lastOfMajority(n.term), h.firsthand[c][n.term]); last > 0 {
+			h.noteCommitment(n.log[:last])
 		}
 	}
 }
 
-// noteCopies updates a node's firsthand entries. Committed ones need no more counting.
-func (h *safety) noteCopies(c int, n state) {
-	for index := n.last(); index > 0 && n.termAt(index) == n.term; index-- {
-		if e := (raftsteps.End{Index: index, Term: n.term}); !slices.Contains(h.firsthand[c], e) {
-			h.firsthand[c] = append(h.firsthand[c], e)
-		}
-		if h.isCommitted(index, n.term) {
-			break
-		}
+// lastOfMajority returns the last index of a term's entries of which a majority has firsthand copies, or 0.
+func (s *Stage) lastOfMajority(term uint64) uint64 {
+	lasts := make([]uint64, len(s.nodes))
+	for c := range lasts {
+		lasts[c] = s.safety.firsthand[c][term]
 	}
-	h.firsthand[c] = slices.DeleteFunc(h.firsthand[c], func(e raftsteps.End) bool {
-		return n.termAt(e.Index) != e.Term || h.isCommitted(e.Index, e.Term)
-	})
+	slices.Sort(lasts)
+	return lasts[len(lasts)-s.fixedMajority()]
+}
+
+// noteCopies updates a node's firsthand entries.
+func (h *safety) noteCopies(c int, n state) {
+	for term, last := range h.firsthand[c] {
+		for last > 0 && n.termAt(last) != term {
+			last--
+		}
+		h.firsthand[c][term] = last
+	}
+	if n.end().Term == n.term {
+		h.firsthand[c][n.term] = n.last()
+	}
 }
 
 // noteCommitment records that a log was committed in the term of its last entry.
@@ -145,9 +164,9 @@ func (h *safety) noteCommitment(log []entry) {
 	i := slices.IndexFunc(h.commitments, func(c commitment) bool { return c.term == term })
 	switch {
 	case i < 0:
-		h.commitments = append(h.commitments, commitment{term, log})
+		h.commitments = append(h.commitments, commitment{term: term, log: log})
 	case len(log) > len(h.commitments[i].log):
-		h.commitments[i].log = log
+		h.commitments[i] = commitment{term: term, log: log}
 	}
 }
 
@@ -199,8 +218,14 @@ func (s *Stage) unequalLogs() *violation {
 }
 
 func (s *Stage) incompleteLeader() *violation {
-	for _, c := range s.safety.commitments {
-		for _, w := range s.safety.wins {
+	h := s.safety
+	for i, c := range h.commitments {
+		unchecked := h.wins
+		if c.isChecked {
+			unchecked = h.wins[h.checkedWins:]
+		}
+		h.commitments[i].isChecked = true
+		for _, w := range unchecked {
 			if w.term <= c.term {
 				continue
 			}
@@ -210,14 +235,12 @@ func (s *Stage) incompleteLeader() *violation {
 			}
 		}
 	}
+	h.checkedWins = len(h.wins)
 	return nil
 }
 
 func (s *Stage) unequalMachines() *violation {
 	for c, n := range s.shown {
-		if n.role == raft.Shutdown {
-			continue
-		}
 		for i, e := range n.log[:min(n.applied, n.last())] {
 			if first := s.safety.applied[i]; !first.equals(e) {
 				return &violation{stateMachineSafety, fmt.Sprintf("%s has applied an entry %d from term %d, and %s one from term %d",

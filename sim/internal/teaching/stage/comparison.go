@@ -1,0 +1,107 @@
+package stage
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/sim/internal/core/raftsteps"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// A puzzle without a rule ends with what its clicks do on nodes that have all rules. Only a replay can tell.
+
+// playedClick is a click in such a puzzle, and the heads of its steps.
+type playedClick struct {
+	Press
+	route route // of the message that was clicked
+	heads []string
+}
+
+// route tells a message from others in both runs. Its number cannot, once one run has sent more messages.
+type route struct {
+	from, to int
+	kind     reflect.Type
+}
+
+// routeOf returns the zero value for nil.
+func routeOf(m *message) route {
+	if m == nil {
+		return route{}
+	}
+	return route{m.from, m.to, reflect.TypeOf(m.body)}
+}
+
+// notePlayed keeps the present click for the comparison.
+func (s *Stage) notePlayed(p Press, clicked route) {
+	if s.puzzle == nil || s.off == "" {
+		return
+	}
+	played := playedClick{Press: p, route: clicked}
+	for _, f := range s.frames {
+		played.heads = append(played.heads, f.Head)
+	}
+	s.played = append(s.played, played)
+}
+
+// equivalentOf returns the press that repeats a click of the other run, and reports whether it is possible.
+func (s *Stage) equivalentOf(click playedClick) (p Press, isPossible bool) {
+	p = click.Press
+	if p.isOnMessage() && routeOf(s.numbered(p.Message)) != click.route {
+		all := s.underWay()
+		i := slices.IndexFunc(all, func(m *message) bool { return routeOf(m) == click.route })
+		if i < 0 {
+			return p, false
+		}
+		p.Message = all[i].id
+	}
+	return p, s.offers(p)
+}
+
+// withAllRules replays the puzzle's clicks with all rules. It quotes the first step with another result, and says how the run ends.
+func (s *Stage) withAllRules() string {
+	full, _ := s.puzzle.start.play()
+	defer full.Close()
+	full.isStill, full.safety = false, newSafety()
+	full.noteHistory()
+	var said []string
+	skipped := 0
+	for _, click := range s.played {
+		p, isPossible := full.equivalentOf(click)
+		if !isPossible {
+			skipped++
+			continue
+		}
+		for i, f := range full.click(p) {
+			if isSame := i < len(click.heads) && f.Head == click.heads[i]; !isSame && said == nil {
+				said = append(said, fmt.Sprintf("With all rules, the same clicks lead to this step: “%s%s”", f.Head, f.Rest))
+			}
+		}
+	}
+	if said == nil {
+		said = append(said, "The same clicks were replayed with all rules.")
+	}
+	if skipped > 0 {
+		said = append(said, fmt.Sprintf("The replay skips %s that %s no longer possible.",
+			text.Count(skipped, "click"), raftsteps.Agree(skipped, "is", "are")))
+	}
+	return strings.Join(append(said, full.outcome()), " ")
+}
+
+// outcome says who leads, and whether a property has failed.
+func (s *Stage) outcome() string {
+	leads := "no node leads"
+	if len(s.leaders()) > 0 {
+		var each []string
+		for _, c := range s.leaders() {
+			each = append(each, fmt.Sprintf("%s leads term %d", s.names[c], s.shown[c].term))
+		}
+		leads = text.Join(each, "and")
+	}
+	violated := "no property"
+	if s.hasEnded() {
+		violated = s.safety.violation.property
+	}
+	return fmt.Sprintf("In the end, %s, and %s is violated.", leads, violated)
+}
