@@ -175,6 +175,7 @@ func TestEachRuleIsNeeded(t *testing.T) {
 		{3, restriction, "i2v0n3h12t2n3", "Leader Completeness"},
 		{3, restriction, "v0d1m3m2i0t2n3", "Leader Completeness"}, // no node knows of the commit
 		{3, consistency, "i0v0t1n7t2n3r0n", "Log Matching"},
+		{5, consistency, "i0v0t1n18t2n6k32i2t1n17h12n5h02d32", "State Machine Safety"}, // no other log still has the late entry
 		{3, entryStorage, "i2v0n3c1s1h12t2n3", "Leader Completeness"},
 		{3, voteStorage, "t1t2d1d5c0s0d3d8", "Election Safety"},
 		{5, entryStorage, "v0d1d5c1d2d6", ""}, // only two logs have the committed entry
