@@ -78,7 +78,7 @@ func (l lookupTable) placesOf(key string) (places []string) {
 
 // label names the places by their kind if they are most of that kind, and otherwise lists them.
 func label(places []string, kinds []kindOfPlace) string {
-	const mostExceptions = 2
+	const mostExceptions = 3
 	for _, kind := range kinds {
 		if len(places) <= mostExceptions || len(without(places, kind.places)) > 0 {
 			continue
@@ -190,7 +190,7 @@ func TestTablesSayWhereAKeyApplies(t *testing.T) {
 		{"A step of the script", "| `crash` | Stops nodes."},
 		{"A step of the script", "| `drop` | Drops a share of the messages on a link. **amend:** "},
 		{"An expectation", "| `at` | **any expectation:** "},
-		{"An expectation", "| `node` | **any expectation except elections, leader:** "},
+		{"An expectation", "| `node` | **any expectation except elections, leader, slowest:** "},
 		{"An expectation", "| `plan` | The plan. **bound, consented:** "},
 		{"An expectation", "| `in` | **term:** "},
 		{"An expectation", "| `term` | Tests of terms"},
