@@ -12,11 +12,22 @@ import (
 
 // A puzzle without a rule ends with what its clicks do on nodes that have all rules. Only a replay can tell.
 
-// playedClick is a click in such a puzzle, and the heads of its steps.
+// playedClick is a click in such a puzzle, and its steps.
 type playedClick struct {
 	Press
 	route route // of the message that was clicked
-	heads []string
+	steps []playedStep
+}
+
+// playedStep is what tells a step from the one that the other run makes in its place.
+type playedStep struct {
+	head   string
+	arrows []raftsteps.Arrow
+}
+
+// matches also compares the messages, because a missing rule changes the wording of some steps that have the same result.
+func (p playedStep) matches(f Frame) bool {
+	return p.head == f.Head || len(p.arrows) > 0 && slices.Equal(p.arrows, f.Arrows)
 }
 
 // route tells a message from others in both runs. Its number cannot, once one run has sent more messages.
@@ -40,7 +51,7 @@ func (s *Stage) notePlayed(p Press, clicked route) {
 	}
 	played := playedClick{Press: p, route: clicked}
 	for _, f := range s.frames {
-		played.heads = append(played.heads, f.Head)
+		played.steps = append(played.steps, playedStep{f.Head, f.Arrows})
 	}
 	s.played = append(s.played, played)
 }
@@ -59,7 +70,7 @@ func (s *Stage) equivalentOf(click playedClick) (p Press, isPossible bool) {
 	return p, s.offers(p)
 }
 
-// withAllRules replays the puzzle's clicks with all rules. It quotes the first step with another result, and says how the run ends.
+// withAllRules replays the puzzle's clicks with all rules. It quotes the step at which the runs part, and says how the run ends.
 func (s *Stage) withAllRules() string {
 	full, _ := s.puzzle.start.play()
 	defer full.Close()
@@ -74,7 +85,8 @@ func (s *Stage) withAllRules() string {
 			continue
 		}
 		for i, f := range full.click(p) {
-			if isSame := i < len(click.heads) && f.Head == click.heads[i]; !isSame && said == nil {
+			isSame := i < len(click.steps) && click.steps[i].matches(f)
+			if !isSame && said == nil {
 				said = append(said, fmt.Sprintf("With all rules, the same clicks lead to this step: “%s%s”", f.Head, f.Rest))
 			}
 		}

@@ -199,6 +199,12 @@ func TestRandomPresses(t *testing.T) {
 			lectures = append(lectures, pressAtRandom(t, uint64(seed), scene, randomPressInTime, used))
 		})
 	}
+	for _, p := range puzzles {
+		if p.Without != "" { // its last click starts a second stage
+			s, frames := stepsOf(t, solving(p))
+			lectures = append(lectures, lecture{addressOf(s, len(frames)-1), digestOf(frames)})
+		}
+	}
 	t.Run("replayed by the command's server", func(t *testing.T) {
 		if Serve == nil {
 			t.Skip("NOT RUN: the build tag short leaves out the server")

@@ -227,17 +227,18 @@ func TestAMissingRuleExcludesSnapshotsAndMembers(t *testing.T) {
 }
 
 func TestAPuzzleEndsWithItsClicksUnderAllRules(t *testing.T) {
-	for id, want := range map[string]string{
-		"p-forget":   "London does not vote for Kyiv",
-		"p-behind":   "Paris does not vote for Kyiv",
-		"p-mismatch": "London refuses Kyiv's entry 5",
-		"p-unsaved":  "Paris does not vote for Kyiv",
+	for link, want := range map[string]string{
+		solving(PuzzleNamed("p-forget")):   "London does not vote for Kyiv",
+		solving(PuzzleNamed("p-behind")):   "Paris does not vote for Kyiv",
+		solving(PuzzleNamed("p-mismatch")): "London refuses Kyiv's entry 5",
+		solving(PuzzleNamed("p-unsaved")):  "Paris does not vote for Kyiv",
+
+		"p-unsaved.0.t1n20i2v1n3c0s0h02t2n3": "London does not vote for Kyiv", // an earlier step has only other words
 	} {
-		_, clicks, _ := strings.Cut(PuzzleNamed(id).Solution, ".0.")
+		id, clicks, _ := strings.Cut(link, ".0.")
 		full, frames := stepsOf(t, "free3.0."+clicks)
 		step := frames[slices.IndexFunc(frames, func(f Frame) bool { return f.Head == want })]
 		got := verdictOn(t, id, clicks).WithAllRules
-		t.Log(got)
 		if !strings.Contains(got, "“"+step.Head+step.Rest+"”") || !strings.HasSuffix(got, "no property is violated.") {
 			t.Errorf("%s ends with %q, want the step %q", id, got, want)
 		}
