@@ -24,6 +24,8 @@ type Message struct {
 	Answers int    `json:"answers,omitempty"` // of an answer: the id of its request
 	Fields  any    `json:"fields"`            // by the names of figures 2 and 13 of the paper, in their order
 	Extra   any    `json:"extra,omitempty"`   // what only hashicorp/raft sends, by its names
+
+	Snapshot *Snapshot `json:"snapshot,omitempty"` // of a request InstallSnapshot
 }
 
 type (
@@ -105,9 +107,8 @@ func (s *Stage) contentOf(m *message) Message {
 	case *raft.RequestVoteResponse:
 		c.Kind, c.Fields = "RequestVote", voteAnswerFields{b.Term, b.Granted}
 	case *snapshotRequest:
-		saved, _ := planAfter(s.plan.conference, b.data.moves())
-		c.Kind = "InstallSnapshot"
-		c.Fields = snapshotFields{b.Term, nameIn(b.RPCHeader), b.LastLogIndex, b.LastLogTerm, saved.truce}
+		c.Kind, c.Snapshot = "InstallSnapshot", s.snapshotIn(b)
+		c.Fields = snapshotFields{b.Term, nameIn(b.RPCHeader), b.LastLogIndex, b.LastLogTerm, c.Snapshot.Holds}
 	case *raft.InstallSnapshotResponse:
 		c.Kind, c.Fields = "InstallSnapshot", snapshotAnswerFields{b.Term}
 		c.Extra = snapshotAnswerExtra{b.Success}

@@ -14,12 +14,23 @@ type Snapshot struct {
 	Index uint64 `json:"index"` // lastIncludedIndex
 	Term  uint64 `json:"term"`  // lastIncludedTerm
 	Holds *Truce `json:"holds,omitempty"`
+
+	Members []int    `json:"members,omitempty"`
+	Serials []Serial `json:"serials,omitempty"` // of the clients that have made a move, in the order of the nodes
+}
+
+// Serial is the highest serial number among a client's moves in a snapshot.
+type Serial struct {
+	Client  int `json:"client"`
+	Highest int `json:"highest"`
 }
 
 // Compaction is a node's snapshot in a frame.
 type Compaction struct {
 	Snapshot
 	Why string `json:"why,omitempty"` // why the node cannot take a new one now
+
+	GivesMembers bool `json:"givesMembers,omitempty"` // no entry after the snapshot changes the node's members
 }
 
 // kept returns the entries that no snapshot has replaced.
@@ -31,7 +42,40 @@ func (n *node) snapshotAfter(before, now state) Snapshot {
 	if index == before.snapshot.Index {
 		return before.snapshot
 	}
-	return Snapshot{Index: index, Term: now.termAt(index), Holds: now.Holds}
+	var moves []move
+	for _, e := range now.log[:index] {
+		moves = append(moves, e.move)
+	}
+	members := now.log[index-1].members.nodes
+	return Snapshot{Index: index, Term: now.termAt(index), Holds: now.Holds, Members: members, Serials: serialsOf(moves)}
+}
+
+// snapshotIn returns the snapshot that a request carries.
+func (s *Stage) snapshotIn(r *snapshotRequest) *Snapshot {
+	moves := r.data.moves()
+	saved, _ := planAfter(s.plan.conference, moves)
+	sent := &Snapshot{Index: r.LastLogIndex, Term: r.LastLogTerm, Holds: saved.truce, Serials: serialsOf(moves)}
+	for _, server := range raft.DecodeConfiguration(r.Configuration).Servers {
+		sent.Members = append(sent.Members, placeOf(string(server.ID)))
+	}
+	slices.Sort(sent.Members)
+	return sent
+}
+
+// serialsOf leaves out reads, since a state machine does not remember them.
+func serialsOf(moves []move) (all []Serial) {
+	var highest [mostNodes]int
+	for _, m := range moves {
+		if m.Verb != verbRead {
+			highest[m.By] = max(highest[m.By], m.Serial)
+		}
+	}
+	for c, serial := range highest {
+		if serial > 0 {
+			all = append(all, Serial{c, serial})
+		}
+	}
+	return all
 }
 
 func (s *Stage) readSnapshots() (all []Compaction) {
@@ -39,7 +83,8 @@ func (s *Stage) readSnapshots() (all []Compaction) {
 		return nil
 	}
 	for c, n := range s.shown {
-		all = append(all, Compaction{n.snapshot, s.whyNoSnapshot(c)})
+		givesMembers := n.members().index <= n.snapshot.Index
+		all = append(all, Compaction{n.snapshot, s.whyNoSnapshot(c), givesMembers})
 	}
 	return all
 }

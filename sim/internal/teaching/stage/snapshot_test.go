@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math/rand/v2"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -62,10 +63,33 @@ func TestRandomSnapshots(t *testing.T) {
 			if wrong := unsettledIn(frames); wrong != "" {
 				t.Errorf("in %s, %s", played.Address, wrong)
 			}
+			wantSnapshotsToAgree(t, frames)
 			wantMembersToCatchUp(t, s)
 		})
 	}
 	wantAllSaid(t, snapshotClaims, used)
+}
+
+// wantSnapshotsToAgree compares all snapshots of one index. A node's is read from its log, and a message's from
+// the data that the library sends.
+func wantSnapshotsToAgree(t *testing.T, frames []Frame) {
+	byIndex := map[uint64]Snapshot{}
+	compare := func(saved Snapshot) {
+		if first, isKnown := byIndex[saved.Index]; isKnown && !reflect.DeepEqual(first, saved) {
+			t.Fatalf("one snapshot is %+v, and another %+v", first, saved)
+		}
+		byIndex[saved.Index] = saved
+	}
+	for _, f := range frames {
+		for _, saved := range f.Snapshots {
+			compare(saved.Snapshot)
+		}
+		for _, m := range f.Messages {
+			if m.Snapshot != nil {
+				compare(*m.Snapshot)
+			}
+		}
+	}
 }
 
 // wantMembersToCatchUp repairs all faults, and clicks Next.
