@@ -54,13 +54,13 @@ func testPuzzles(t *testing.T, address string) {
 	}
 	p := browser.Open(t, address, 1366, 768, false)
 	chooseWay(p, "Solve a Raft puzzle")
-	p.Await(says("0 of 15 solved"))
+	p.Await(says("0 of 18 solved"))
 	other := p.Beside(address + "#stage=p-split.6.t1t2t3d1d8")
 	browser.Eval[string](p, `location.hash = "stage=p-forget.9.t1t2d1d5c0s0d3d8"`)
 	other.Await(says("Solved"))
 	p.Await(says("London has voted twice"))
 	browser.Eval[int](other, `(window.isOld = true, location.hash = "stage=puzzles", location.reload(), 0)`)
-	other.Await("!window.isOld && " + says("2 of 15 solved"))
+	other.Await("!window.isOld && " + says("2 of 18 solved"))
 	browser.Eval[string](other, `(localStorage["parley.puzzles"] = "{", location.hash = "stage=p-elect.9.t2n7")`)
 	other.Await(says("the puzzle stays solved") + " && " + says("so it was left unchanged"))
 	if got := browser.Eval[string](other, `localStorage["parley.puzzles"]`); got != "{" {

@@ -104,7 +104,7 @@ func TestPuzzlesByMouse(t *testing.T) {
 			p.Mouse("mousePressed", point)
 			p.Mouse("mouseReleased", point)
 		})
-		mustGive(t, p, []trial{{`visit("puzzles")`, "15 of 15 solved"}, {`overflows() || "all fits"`, "all fits"}})
+		mustGive(t, p, []trial{{`visit("puzzles")`, "18 of 18 solved"}, {`overflows() || "all fits"`, "all fits"}})
 		if !depth.IsFull() {
 			break
 		}
@@ -136,7 +136,7 @@ func TestPuzzlesWithWrongTurns(t *testing.T) {
 		{`visit("p-elect")`, "undoes one step"},
 		{showSolution, "does not count as solving"},
 		{`(click("Autoplay"), click("Autoplay"))`, "Goal reached"},
-		{`click("All puzzles")`, "0 of 15 solved"},
+		{`click("All puzzles")`, "0 of 18 solved"},
 		{`(window.old = parley.stage.puzzles.progress.now.file, visit("p-stored.8.d1d2d3d4m5m6m7m8"))`, "Solved"},
 		{`(click("Keep playing"), click("Autoplay"))`, "the puzzle stays solved"},
 		{`click("Start again")`, "Your moves"},
@@ -147,10 +147,10 @@ func TestPuzzlesWithWrongTurns(t *testing.T) {
 			return document.querySelectorAll(".gone").length + " struck out";
 		})`, "3 struck out"},
 		{`visit("p-forget").then(() => click("State"))`, "a crash wipes votedFor"},
-		{`click("All puzzles").then(() => openFile(old))`, "2 of 15 solved"},
+		{`click("All puzzles").then(() => openFile(old))`, "2 of 18 solved"},
 		{`openFile("{")`, "old.json could only be partly read"},
 	})
-	mustGive(t, openPuzzles(t, folder, false), []trial{{"said()", "2 of 15 solved"}})
+	mustGive(t, openPuzzles(t, folder, false), []trial{{"said()", "2 of 18 solved"}})
 }
 
 func TestPuzzlesOnASharedComputer(t *testing.T) {
@@ -167,21 +167,21 @@ func TestPuzzlesOnASharedComputer(t *testing.T) {
 	mustGive(t, p, []trial{
 		{`visit("p-split.6.t1t2t3d1d8").then(() => visit("puzzles"))`, "1 question is still unanswered"},
 		{open("Ida", "majority"), "the work here has no name yet"},
-		{`click("Both are mine")`, "2 of 15 solved"},
+		{`click("Both are mine")`, "2 of 18 solved"},
 		{open("Olaf", "term"), "belongs to Olaf, and the work here is Ida's"},
 	})
 	p.MustBeAccessible("the offer to switch")
 	mustGive(t, p, []trial{
-		{`click("Switch to Olaf")`, "1 of 15 solved"},
+		{`click("Switch to Olaf")`, "1 of 18 solved"},
 		{file, `"why": "term"`},
 		{name + ".value", "Olaf"},
 		{typeName("Ida"), "Switch to Ida"},
 		{`click("Save for your teacher")`, "Not saved"},
 		{typeName("Kim"), "Switch to Kim"},
-		{`click("Switch to Kim")`, "0 of 15 solved"},
+		{`click("Switch to Kim")`, "0 of 18 solved"},
 	})
 	mustGive(t, openPuzzles(t, folder, false), []trial{
-		{`click("Switch to Ida")`, "2 of 15 solved"},
+		{`click("Switch to Ida")`, "2 of 18 solved"},
 		{file, `"why": "majority"`},
 	})
 }

@@ -128,7 +128,7 @@ func TestSnapshotsOnTheStage(t *testing.T) {
 	p := openStage(t, 1024, 768)
 	for _, step := range []trial{
 		{`visit(() => location.hash = "stage=free3.6.i2v0n4").then(() => button("Snapshot"))`, "replaces entries 1 to 4"},
-		{`textOf("li:first-child .box").replaceAll("\n", " ") + "."`, "2 snapshot of 1–4 20 km · stopped."},
+		{`textOf("li:first-child .box").replaceAll("\n", " ") + "."`, "term 2 snapshot of 1–4 20 km · stopped."},
 		{`button("Snapshot").then(() => textOf(".urgent"))`, "London has applied nothing since its last snapshot."},
 		{`button("State").then(() => textOf("[data-key=log]"))`, "empty"},
 		{`(wire("between London and Kyiv"), button("Next"))`, "London sends Kyiv its snapshot"},

@@ -92,6 +92,6 @@ export class Game {
   }
 
   leaveDeadEnd() {
-    this.undo(this.frames.findIndex((f) => f.goal.deadEnd));
+    this.undo(this.frames.findIndex((f) => f.goal.deadEnd || f.goal.end));
   }
 }

@@ -52,6 +52,7 @@ export class Goal {
         h("a.btn", { href: `#stage=${puzzle.id}` }, "Try it yourself"));
     }
     if (verdict.solved) return this.success(view);
+    if (verdict.end) return side("Not solved", verdict.end, button("", "Undo move", this.hooks.leaveDeadEnd));
     if (hint) return this.hint(puzzle, hint);
     const moves = Object.entries(MOVES).filter(([press]) => puzzle.allowed.includes(press)).map(([, words]) => words);
     return side("Your moves", `You may ${moves.join("; ")}. “Next” lets the nodes take one step on their own.`,

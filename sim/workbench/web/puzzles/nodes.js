@@ -6,6 +6,7 @@ import { logsOf } from "../stage/logs.js";
 import { changeOf, removedAt } from "../stage/members.js";
 import { StageNetwork } from "../stage/network.js";
 import { button, showOffer } from "../stage/parts.js";
+import { RuleLabel } from "../stage/rules.js";
 import { compactionOf } from "../stage/snapshots.js";
 
 /** @typedef {import("./game.js").Game} Game */
@@ -24,12 +25,13 @@ export class Nodes {
    */
   constructor(hooks) {
     this.hooks = hooks;
+    this.rule = new RuleLabel();
     this.picture = h("div.network");
     this.owner = h("b");
     this.help = h("span");
     this.buttons = h("div");
     const state = h("button.link", { type: "button", onclick: hooks.open }, "State");
-    this.el = h("section.card.stage-net", { "aria-label": "The nodes" }, this.picture,
+    this.el = h("section.card.stage-net", { "aria-label": "The nodes" }, this.rule.el, this.picture,
       h("div.stage-presses", {}, h("p", {}, this.owner, state, this.help), this.buttons));
     this.logs = h("section.card.logs", { "aria-label": "The logs" });
   }
@@ -47,6 +49,7 @@ export class Nodes {
     }
     this.network.showFrame(frame, removedAt(game.frames, game.at));
     this.network.choose([chosen]);
+    this.rule.show([...game.midway, frame]);
     this.el.classList.toggle("no-links", !game.allows("cut"));
     setText(this.owner, frame.nodes[chosen].name);
     setText(this.help, game.allows("cut") ? "Click a node or link." : "Click a node.");
@@ -93,6 +96,7 @@ export class Nodes {
     this.logs.style.setProperty("--columns", String(columns));
     put(this.logs, h("div", {}, logsOf(frame, undefined, { columns, midway, withCounts: Boolean(frame.members) })),
       requests.length > 0 && h("div.puzzle-guide", {}, requests),
+      frame.goal.withAllRules && h("p.puzzle-guide", {}, frame.goal.withAllRules),
       puzzle.number === 1 && h("p.puzzle-guide", {}, h("b", {}, "20 km · open"), HOLDS),
       h("p.key", {}, "Number: term. Filled: known to be committed."));
   }

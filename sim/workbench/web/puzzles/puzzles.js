@@ -90,7 +90,11 @@ export class Puzzles {
       this.stage = before?.stage ?? this.stage;
       await this.progress.sync();
       this.visits--;
-      if (!this.all.length) this.all = (await this.ask({ do: "puzzles" })).puzzles;
+      if (!this.all.length) {
+        const { puzzles, switches } = await this.ask({ do: "puzzles" });
+        this.all = puzzles;
+        this.nodes.rule.switches = switches;
+      }
       this.game = undefined;
       if (isList(address)) return;
       const [scene] = address.split(".");
@@ -223,14 +227,13 @@ export class Puzzles {
   showGame(game) {
     const { puzzle, frame, frames, at, isSolution } = game;
     const { answer = "" } = this.progress.of(puzzle);
-    const isAsking = !isSolution && Boolean(frame.goal.end || frame.goal.solved && this.isAsking);
+    const isAsking = !isSolution && Boolean(frame.goal.solved && (frame.goal.end || this.isAsking));
     const next = this.all[this.all.indexOf(puzzle) + 1];
     const onward = { words: next ? "Next puzzle" : "All puzzles", href: next ? this.progress.linkTo(next) : LIST };
     this.goal.show({ puzzle, verdict: frame.goal, isSolution, isAsking, isAnswered: !!answer, hint: this.hint, onward });
     this.nodes.show(game, this.chosen);
     this.nodes.logs.hidden = Boolean(this.card.shows);
-    const rules = { isLocked: !game.allows("drop"), forgets: puzzle.forgets };
-    this.card.show({ frames, at, whole: frame, chosen: this.chosen, ...rules });
+    this.card.show({ frames, at, whole: frame, chosen: this.chosen, isLocked: !game.allows("drop") });
     this.messages.el.hidden = isAsking;
     this.question.el.hidden = !isAsking;
     this.messages.show(game);

@@ -28,7 +28,8 @@ export class Steps {
     const { head, rest, aside, goal } = game.frame;
     const hasLater = game.at < game.frames.length - 1;
     if (this.frame !== game.frame) {
-      put(this.sentence, game.midway.map((f) => `${f.head}. `), h("b", {}, head, rest[0]), rest.slice(1), " ", aside);
+      const earlier = game.midway.map((f) => (f.waived ? `${f.head}${f.rest} ` : `${f.head}. `));
+      put(this.sentence, earlier, h("b", {}, head, rest[0]), rest.slice(1), " ", aside);
     }
     this.frame = game.frame;
     fitSentence(this.sentence);

@@ -3,10 +3,10 @@
 /**
  * @typedef {{id: string, number: number, group: string, title: string, paper: string, task: string, allowed: string[],
  *   hints: string[], solution: string, ask: string, options: {is: string, says: string, why: string}[], answer: string,
- *   remark: string, forgets?: boolean}} Puzzle
+ *   remark: string, without?: string}} Puzzle
  */
 /** @typedef {{text: string, held: boolean, now?: string}} Tick */
-/** @typedef {{ticks: Tick[], solved?: boolean, deadEnd?: string, end?: string}} Verdict */
+/** @typedef {{ticks: Tick[], solved?: boolean, deadEnd?: string, end?: string, withAllRules?: string}} Verdict */
 /** @typedef {{puzzle: string, address?: string, hints?: number, answer?: string, solutionUsed?: boolean}} Change */
 /** @typedef {Change & {solved?: boolean}} Standing */
 /**

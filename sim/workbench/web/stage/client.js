@@ -20,7 +20,7 @@ export function wordsOfState(truce) {
  * @param {Local} node
  */
 export function heldBy({ holds }) {
-  return h("span.stage-holds", {}, holds ? [h("b", {}, holds.buffer), h("span", {}, " · "), holds.standing] : "nothing");
+  return h("span.stage-holds", {}, holds ? [h("b", {}, holds.buffer), h("span", {}, " · "), h("span.stage-standing", {}, holds.standing)] : "nothing");
 }
 
 /**

@@ -1,8 +1,9 @@
 // What each field of a message or a node means. The names are those of figures 2 and 13 of the Raft paper.
 
 import { and } from "../../../internal/web/dom.js";
-import { wordsOfState } from "./client.js";
+import { contentsOf, snapshotOf } from "./snapshots.js";
 
+/** @typedef {import("./stage.js").Frame} Frame */
 /** @typedef {import("./stage.js").Message} Message */
 /** @typedef {{first: number, last: number, term: number}} Stretch */
 
@@ -19,15 +20,22 @@ export function span(first, last) {
  * meaningsOf explains the fields of a message. The one that tells most comes first.
  * @param {Message} message
  * @param {Message | undefined} request the one that it answers
- * @param {string} from
- * @param {string} to
+ * @param {import("./stage.js").Arrow} arrow
+ * @param {Frame} frame
  * @returns {Record<string, string>}
  */
-export function meaningsOf({ kind, fields }, request, from, to) {
-  if (kind === "AppendEntries") return request ? ofAppendAnswer(fields, request.fields, from, to) : ofAppend(fields, from, to);
-  if (kind === "RequestVote") return request ? ofVoteAnswer(fields, from) : ofVote(fields, from, to);
+export function meaningsOf({ kind, fields, snapshot }, request, arrow, frame) {
+  const [from, to] = [frame.nodes[arrow.from].name, frame.nodes[arrow.to].name];
+  if (kind === "AppendEntries") {
+    if (request) return ofAppendAnswer(fields, request.fields, from, to);
+    return ofAppend(fields, from, to, snapshotOf(frame, arrow.to));
+  }
+  if (kind === "RequestVote") {
+    const hasSnapshots = [arrow.from, arrow.to].some((c) => snapshotOf(frame, c).index > 0);
+    return request ? ofVoteAnswer(fields, from) : ofVote(fields, from, to, hasSnapshots);
+  }
   if (kind === "InstallSnapshot") {
-    return request ? ofSnapshotAnswer(fields, request.fields, from) : ofSnapshot(fields, from, to);
+    return request ? ofSnapshotAnswer(fields, request.fields, from) : ofSnapshot(fields, from, to, contentsOf(snapshot, frame));
   }
   return { move: `This is not a Raft message. ${from} acts as a client and sends its request to the node that it believes is leader. ` +
     "In the paper, the leader responds once it has applied the entry. Here the sender's own node does." };
@@ -37,11 +45,18 @@ export function meaningsOf({ kind, fields }, request, from, to) {
  * @param {Message["fields"]} fields
  * @param {string} from
  * @param {string} to
+ * @param {import("./snapshots.js").Snapshot} snapshot the receiver's
  */
-function ofAppend({ prevLogIndex, prevLogTerm, entries }, from, to) {
-  const check = `${to} accepts this only if its own entry ${prevLogIndex} is from term ${prevLogTerm}. ` +
-    `The index alone is not enough: ` +
+function ofAppend({ prevLogIndex, prevLogTerm, entries }, from, to, snapshot) {
+  const isCovered = snapshot.index > 0 && prevLogIndex <= snapshot.index;
+  const standIn = `${to} has discarded entry ${prevLogIndex}, but its snapshot of ${span(1, snapshot.index)} stands in for it`;
+  const standInTerm = prevLogIndex === snapshot.index
+    ? `${standIn}, with lastIncludedTerm ${snapshot.term}.`
+    : `${standIn}. That entry is committed, so every leader from then on has the same one.`;
+  const reason = "The index alone is not enough: " +
     "another leader may have put a different entry there. With the same index and term, both logs agree up to that point.";
+  const check = `${to} accepts this only if its own entry ${prevLogIndex} is from term ${prevLogTerm}. ` +
+    (isCovered ? standInTerm : reason);
   const heartbeat = "None: this is a heartbeat, and it is checked like any AppendEntries. hashicorp/raft also sends bare heartbeats, " +
     "with 0 for prevLogIndex, prevLogTerm and leaderCommit. The visualizer leaves those out.";
   const storing = "A follower appends any entries it is missing, and truncates its log only where an entry's term differs.";
@@ -52,7 +67,7 @@ function ofAppend({ prevLogIndex, prevLogTerm, entries }, from, to) {
     ...telling,
     ...ofLeader(from, to),
     prevLogIndex: `The entry just before the new ones: ${from}'s nextIndex for ${to} when it sent this, minus 1. ` +
-      `${to} rejects the message if its log has no entry ${prevLogIndex}.`,
+      (isCovered ? `${standIn}.` : `${to} rejects the message if its log has no entry ${prevLogIndex}.`),
     leaderCommit: `${from}'s commitIndex when it sent this. This is how a follower learns what is committed. ` +
       `It raises its commitIndex to match, ` +
       "but no further than the message's last entry, since later ones may differ from the leader's (in hashicorp/raft: " +
@@ -114,14 +129,16 @@ function ofAppendAnswer({ term, success }, request, from, to) {
  * @param {Message["fields"]} fields
  * @param {string} from
  * @param {string} to
+ * @param {boolean} hasSnapshots whether the candidate or the voter has one
  */
-function ofVote({ lastLogIndex, lastLogTerm }, from, to) {
+function ofVote({ lastLogIndex, lastLogTerm }, from, to, hasSnapshots) {
+  const standIn = hasSnapshots ? " An empty log ends where its snapshot does." : "";
   return {
     lastLogTerm: `The term of ${from}'s last log entry. ` +
       `${to} refuses if its own last entry is from a later term than ${lastLogTerm}, ` +
-      "regardless of log length. This ensures that a leader has every entry committed in earlier terms.",
+      "regardless of log length. This ensures that a leader has every entry committed in earlier terms." + standIn,
     lastLogIndex: `${from}'s last log index. It matters only if both logs end in the same term: ` +
-      `then ${to} refuses if its own goes beyond ${lastLogIndex}.`,
+      `then ${to} refuses if its own goes beyond ${lastLogIndex}.${standIn}`,
     term: `The term that ${from} wants to lead. ${to} refuses if it is in a later term. ` +
       `If it is in an earlier one, it adopts this term, even if it refuses. ` +
       "In hashicorp/raft, it does so only if it counts the candidate as a member.",
@@ -150,15 +167,15 @@ function ofVoteAnswer({ voteGranted }, from) {
  * @param {Message["fields"]} fields
  * @param {string} from
  * @param {string} to
+ * @param {string} contents of the snapshot
  */
-function ofSnapshot({ lastIncludedIndex, lastIncludedTerm }, from, to) {
+function ofSnapshot({ lastIncludedIndex, lastIncludedTerm }, from, to, contents) {
   return {
     lastIncludedIndex: `The snapshot replaces all entries up to and including ${lastIncludedIndex}. ` +
       `${from} sends it because it has discarded the entry at its nextIndex for ${to}.`,
     lastIncludedTerm: `If ${to}'s entry ${lastIncludedIndex} is from term ${lastIncludedTerm}, it keeps the entries after it. ` +
       "Otherwise, installing the snapshot discards its whole log.",
-    data: `The state after entry ${lastIncludedIndex}, with the clients' serial numbers. The members are sent too. ` +
-      "hashicorp/raft sends no chunks, so it lacks the paper's fields offset and done.",
+    data: `${contents} hashicorp/raft sends no chunks, so it lacks the paper's fields offset and done.`,
     ...ofLeader(from, to),
   };
 }
@@ -180,11 +197,12 @@ function ofSnapshotAnswer({ term }, request, from) {
 /**
  * meaningsWith explains the fields of a node that a snapshot changes.
  * @param {import("./snapshots.js").Snapshot} snapshot
+ * @param {Frame} frame
  */
-export function meaningsWith({ index, term, holds }) {
+export function meaningsWith(snapshot, frame) {
+  const { index, term } = snapshot;
   return {
-    snapshot: `lastIncludedIndex ${index}, lastIncludedTerm ${term}, state ${wordsOfState(holds)}. ` +
-      `It also has the members and the clients' serial numbers as of entry ${index}.`,
+    snapshot: `lastIncludedIndex ${index}, lastIncludedTerm ${term}. ${contentsOf(snapshot, frame)}`,
     log: "The entries after its snapshot.",
     commitIndex: "The highest entry that this node knows to be committed. " +
       `After a crash it starts at ${index}, since a snapshot covers only committed entries.`,
@@ -214,10 +232,4 @@ export const LEADER_MEANINGS = {
     "An entry from the leader's own term is committed once a majority of its members have stored it.",
   nextIndex: "The next entry to send. It is a guess: it starts just past the end of the new leader's log, " +
     "decreases on rejection and increases on success. It can be too high, so it is never used to decide a commit.",
-};
-
-/** @type {Record<string, string>} */
-export const FAULTY_MEANINGS = {
-  votedFor: "The candidate it voted for in currentTerm, as far as it remembers. Raft needs this to survive a crash. " +
-    "This disk loses it, so the node can vote twice in a term.",
 };
