@@ -4,13 +4,16 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/explain/account"
 )
 
 // Blocker is a capital that blocked a plan: by a veto, an objection or a missing consent. A missing
 // consent counts only if the plan could have passed with it. Runs in which faults changed the
-// outcome are not counted.
+// outcome are not counted, and neither is a capital whose vote a fault kept from counting.
 type Blocker struct {
 	Capital   string         `json:"capital"` // id of the capital
 	Share                    // the runs in which it blocked the plan, as a share of all counted runs that did not adopt the plan
@@ -28,6 +31,37 @@ type Together struct {
 
 // maxTogether limits how many different groups of blockers are counted, since each needs memory.
 const maxTogether = 100_000
+
+// removeHindered takes the capitals whose votes a fault kept from counting out of the blocks of a run.
+// direct is the same run without nodes.
+func (r *Result) removeHindered(played, direct *sim.Report) {
+	accounts := sync.OnceValue(func() []*account.Plan { return account.WithoutReplays(played) })
+	for i := range played.Plans {
+		id := played.Plans[i].ID
+		var kept []Block
+		for _, b := range r.Plans[id].Blocked {
+			b.Capitals = slices.DeleteFunc(slices.Clone(b.Capitals), func(capital string) bool {
+				a := accounts()[i].Answer(capital)
+				if a == nil || a.Fault == nil {
+					return false
+				}
+				// The record can have an earlier answer, which the hindered one would have replaced.
+				return a.Is == account.KeptOut || a.Fault.IsOfAnswer() && !isBlockedBy(viewOf(direct, id), b.Kind, capital)
+			})
+			if len(b.Capitals) > 0 {
+				kept = append(kept, b)
+			}
+		}
+		r.Plans[id].Blocked = kept
+	}
+}
+
+// isBlockedBy reports whether a plan, which can be nil, has a reason of a kind that names a capital.
+func isBlockedBy(p *terms.PlanView, kind terms.ReasonKind, capital string) bool {
+	return p != nil && slices.ContainsFunc(p.Because, func(why terms.Reason) bool {
+		return why.Kind == kind && slices.Contains(why.Capitals, capital)
+	})
+}
 
 // addBlockers counts who blocked the plan in one run.
 func (p *planCounts) addBlockers(blocks []Block) {

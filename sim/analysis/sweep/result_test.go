@@ -34,8 +34,8 @@ plans: {deal: {terms: {x: true}}, other: {terms: {x: true}}}
 		{"one objects", "{at: 0h, propose: deal, by: a}, {at: 1h, veto: deal, by: b, citing: x}, {at: 2h, consent: deal, by: c}", sweep.Recorded, terms.Rejected, "", "b"},
 		{"one objects, one is silent", "{at: 0h, propose: deal, by: a}, {at: 1h, veto: deal, by: b, citing: x}", sweep.Recorded, terms.Rejected, "", "b"},
 		{"delayed, but in time", "{at: 0h, propose: deal, by: a}, {at: 1h, crash: b}, {at: 2h, consent: deal, by: [b, c]}, {at: 1d, restart: b}", sweep.Delayed, terms.Adopted, "", ""},
-		{"delayed too long", "{at: 0h, propose: deal, by: a}, {at: 1h, crash: b}, {at: 2h, consent: deal, by: [b, c]}, {at: 4d, restart: b}", sweep.Delayed, terms.Lapsed, terms.Adopted, "b"},
-		{"never recorded", "{at: 0h, propose: deal, by: a}, {at: 1h, crash: b}, {at: 2h, consent: deal, by: [b, c]}", sweep.Unrecorded, terms.Lapsed, terms.Adopted, "b"},
+		{"delayed too long", "{at: 0h, propose: deal, by: a}, {at: 1h, crash: b}, {at: 2h, consent: deal, by: [b, c]}, {at: 4d, restart: b}", sweep.Delayed, terms.Lapsed, terms.Adopted, ""},
+		{"never recorded", "{at: 0h, propose: deal, by: a}, {at: 1h, crash: b}, {at: 2h, consent: deal, by: [b, c]}", sweep.Unrecorded, terms.Lapsed, terms.Adopted, ""},
 		{"no quorum", "{at: 0h, propose: deal, by: a}, {at: 1h, crash: [c, d, e]}, {at: 2h, consent: deal, by: [b, c]}", sweep.NoQuorum, sweep.Unknown, terms.Adopted, ""},
 		{"never proposed", "{at: 0h, say: hello, by: a}", sweep.Recorded, sweep.NeverProposed, "", ""},
 	} {
@@ -68,6 +68,46 @@ plans: {deal: {terms: {x: true}}, other: {terms: {x: true}}}
 		sum := w.NewSum(sweep.Shard{})
 		sum.Add(r)
 		checkSummary(t, c.name, sum.Summary(), r)
+	}
+}
+
+// TestALostVoteBlocksNothing has runs whose plan fails without the crash too.
+func TestALostVoteBlocksNothing(t *testing.T) {
+	const head = `format: 2
+capitals: [a, b, c, d, e]
+procedure: {rule: majority, window: 5d}
+script: [{propose: p, terms: {x: y}, by: c}, `
+	for _, c := range []struct{ script, want string }{
+		{"{crash: d}, {consent: p, by: d}", "a b e"},
+		{"{isolate: d, for: 6d}, {consent: p, by: d}", "a b e"},
+		{"{crash: d}, {object: p, by: d}", "a b e"},
+		{"{crash: d}, {abstain: p, by: d}", "a b e"},
+		{"{object: p, by: d}, {crash: d}, {consent: p, by: d}", "a b e"},
+		{"{crash: d, for: 1d}, {object: p, by: d}", "a b d e"},
+		{"{crash: d}", "a b d e"},
+	} {
+		src := head + c.script + "]\n"
+		s, err := scenarios.Parse("lost.yaml", []byte(src))
+		if err != nil {
+			t.Fatal(err)
+		}
+		w, err := sweep.New(sweep.Config{Text: src, Runs: 2, Seed: 1}, s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		report, err := sim.Play(context.Background(), w.Variant(1), sim.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		sum := w.NewSum(sweep.Shard{})
+		sum.Add(w.ResultOf(1, report))
+		var got []string
+		for _, b := range sum.Summary().Plans[0].Blocked {
+			got = append(got, b.Capital)
+		}
+		if strings.Join(got, " ") != c.want {
+			t.Errorf("%s: the blockers are %v, want %s", c.script, got, c.want)
+		}
 	}
 }
 
