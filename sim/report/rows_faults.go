@@ -86,7 +86,7 @@ func (t contraster) needsTable(p *account.Plan) bool {
 // changedBy says as a clause what the faults did, and returns those that it names.
 func (t contraster) changedBy(p *account.Plan) (clause string, named []*account.Failure) {
 	if p.Overdue && len(p.Deciding) == 0 {
-		return t.located(p.Timely()) + keptOpen + ", since the nodes could not commit", p.Timely()
+		return t.located(p.Timely()) + t.keptOpen(p, ", since the nodes could not commit"), p.Timely()
 	}
 	r := t.delayedRow(p)
 	switch {

@@ -12,12 +12,19 @@ import (
 
 // This file words what faults did to a plan whose fate they changed, although they hindered no deciding move.
 
-const keptOpen = " kept the vote from closing"
+// keptOpen says, after the name of the culprits, what they did to an overdue vote. Replays show only that the
+// plan has another fate without them. One that has ended may have changed no more than who leads.
+func (w Words) keptOpen(p *account.Plan, reason string) string {
+	if named := p.Timely(); len(w.book.Lasting(named)) < len(named) {
+		return " changed the course of the run, and the nodes could not close the vote"
+	}
+	return " kept the vote from closing" + reason
+}
 
 // firstEffect writes as a clause the first difference that the culprits made. The subject names them all.
 func (w Words) firstEffect(subject string, p *account.Plan) string {
 	if p.Overdue {
-		return subject + keptOpen
+		return subject + w.keptOpen(p, "")
 	}
 	this, other := w.book.Compared(p)
 	if other == nil {

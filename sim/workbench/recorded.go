@@ -306,7 +306,7 @@ func (c *Conference) faultClause(p *account.Plan) string {
 		if p.Cause == account.Fault {
 			failures = p.Culprits
 		}
-		return text.UpperFirst(c.words.Failures(failures)) + " left the nodes unable to commit."
+		return text.UpperFirst(c.words.Failures(c.words.Book().Lasting(failures))) + " left the nodes unable to commit."
 	}
 	isSure := func(h account.Hindrance) bool { return h.Is != account.HeardLate }
 	switch {

@@ -48,6 +48,11 @@ func (b *Book) Begun() []*Failure {
 // Struck returns the failures of nodes and links that have begun so far.
 func (b *Book) Struck() []*Failure { return slices.DeleteFunc(b.Begun(), (*Failure).IsElection) }
 
+// Lasting returns those of some failures that have begun and not ended.
+func (b *Book) Lasting(all []*Failure) []*Failure {
+	return slices.DeleteFunc(slices.Clone(all), func(f *Failure) bool { return !f.lastsAt(b.now) })
+}
+
 // IsElection reports whether a failure only changes the leader.
 func (f *Failure) IsElection() bool { return isElection(f.Fault) }
 
