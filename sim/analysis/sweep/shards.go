@@ -15,8 +15,10 @@ type Shard struct {
 	Of    int // the number of parts; 0 or 1 for the whole sweep
 }
 
-// MaxShards is the highest number of parts of a sweep. Each run can be a shard of its own, which is how it is replayed.
-const MaxShards = MaxRuns
+// MaxShards is a number of parts that every release accepts.
+//
+// Deprecated: The limit is [MaxRuns], because a run is replayed as a shard of its own.
+const MaxShards = 100_000
 
 // ParseShard reads "2/8": the second of eight parts.
 func ParseShard(s string) (Shard, error) {
@@ -26,8 +28,8 @@ func ParseShard(s string) (Shard, error) {
 	switch {
 	case err1 != nil || err2 != nil || of < 1:
 		return Shard{}, fmt.Errorf("invalid shard %.80q; expected NUMBER/TOTAL, such as 1/8 for the first of eight", s)
-	case of > MaxShards:
-		return Shard{}, fmt.Errorf("a sweep can have at most %s shards, not %s", withCommas(MaxShards), withCommas(of))
+	case of > MaxRuns:
+		return Shard{}, fmt.Errorf("a sweep can have at most %s shards, not %s", withCommas(MaxRuns), withCommas(of))
 	case index < 1 || index > of:
 		return Shard{}, fmt.Errorf("shard %d/%d is out of range; expected 1/%d to %d/%d", index, of, of, of, of)
 	}

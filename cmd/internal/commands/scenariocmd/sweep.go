@@ -124,7 +124,7 @@ func shardOf(c *cli.Context) (sweep.Shard, error) {
 		shard, err := sweep.ParseShard(strconv.Itoa(index+1) + "/" + parts)
 		if notNumber != nil || err != nil {
 			return shard, console.Usagef("sweep: --shard-from-zero: invalid shard %.80q\n"+
-				"With 8 shards, use 0/8 to 7/8. The limit is %d shards.", written, sweep.MaxShards)
+				"With 8 shards, use 0/8 to 7/8. The limit is %d shards.", written, sweep.MaxRuns)
 		}
 		return shard, nil
 	}
