@@ -156,8 +156,7 @@ func (n *Node) findFork(ctx context.Context, voters []string, moves uint64, answ
 	slices.Sort(differ)
 	n.setDifference(fmt.Sprintf("its record differs from the one on %s, and no quorum of nodes agrees on one record. "+
 		"Start the nodes that are down. If that does not help, stop all nodes, choose the correct record, "+
-		`and copy it to every node with "parley restore SOURCE --data DIR --force". `+
-		"SOURCE is the data directory with that record, and DIR is the cluster directory", strings.Join(differ, " and ")))
+		`and restore every node from the data directory with that record; see "parley restore --help"`, strings.Join(differ, " and ")))
 	return true
 }
 

@@ -188,7 +188,7 @@ func (n *Node) record(ctx context.Context, o *submission) {
 			return
 		case err == nil && n.recordedDespite(ctx, &a, signed.Moves[0]):
 			s.mu.Lock()
-			o.doubt, s.reason = true, n.cfg.ID+`'s record has the move, but the leader's does not; see "parley status"`
+			o.doubt, s.reason = true, n.cfg.ID+"'s record has the move, but the leader's does not; check the cluster's status for a fork"
 			s.mu.Unlock()
 			_ = n.pause(ctx, maxPause)
 			return

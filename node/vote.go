@@ -15,8 +15,8 @@ import (
 // ifItsVoteIsNeeded is the way out for a learner whose vote an election needs. Release 0.7.0 could leave
 // such folders, if it was stopped while one voter became two.
 const ifItsVoteIsNeeded = "If all nodes are running and connected but still elect no leader, " +
-	`continue from their current record: run "parley down --data DIR", then "parley restore DIR --data DIR", ` +
-	`and then "parley up --data DIR". DIR is the cluster directory`
+	"continue from their current record: stop all nodes, restore them with the cluster directory as the source, " +
+	`and start them again; see "parley restore --help"`
 
 // regainVote waits until this capital has the record, and then asks the leader for a vote in Raft.
 // A newly admitted capital gets its first vote in the same way. done is true if the capital has the

@@ -75,7 +75,7 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 			answer.Reason).retryIn(time.Second)
 	}
 	return problem(http.StatusServiceUnavailable, CodeNotRecorded, "the move was not recorded: %s%s. "+
-		`Submit the move again in a moment. If this happens again, run "parley status" to check for a quorum`,
+		"Submit the move again in a moment. If this happens again, check whether the cluster has a quorum",
 		fault.Why(err), s.storageNote()).retryIn(time.Second)
 }
 

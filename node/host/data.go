@@ -99,7 +99,8 @@ func openStores(folder string, logger *zap.Logger) (storage.Stores, error) {
 	if errors.Is(err, disk.ErrDamaged) {
 		err = fmt.Errorf("%w. Rename %s and keep it. Then start this node again to fetch the record from the others. "+
 			"If no more than half of the nodes still have their data, continue from their record: "+
-			`"parley restore DIR --without ID,ID". Restore a backup only if no node has its data, `+
+			"restore them from the cluster directory, and list the others with --without. "+
+			"Restore a backup only if no node has its data, "+
 			`since backups lack the latest moves. See "parley restore --help"`, err, folder)
 	}
 	return stores, err

@@ -10,8 +10,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-
-	"github.com/parley-sim/parley/node/advice"
 )
 
 // The names of the files with a capital's keys and certificate. They are in the capital's folder,
@@ -131,8 +129,8 @@ func Load(folder string) (*Capital, error) {
 	}
 	if !c.Key.belongsTo(c.Certificate.PublicKey) {
 		return nil, fmt.Errorf("identity: the certificate in %s does not match the key in %s; "+
-			`copy both files again from the same directory, or make new ones with %s`,
-			filepath.Join(folder, certFile), keyFile, advice.Command("rotate", "certificate", "--as", c.ID))
+			`copy both files again from the same directory, or renew the certificate; see "parley rotate --help"`,
+			filepath.Join(folder, certFile), keyFile)
 	}
 	keys, err := readSigningKeys(folder, signingFile)
 	if err == nil {

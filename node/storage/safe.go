@@ -194,7 +194,7 @@ func (s *SafeStores) DeleteRange(first, last uint64) error {
 		if first <= applied && (snapshot == nil || snapshot.Index < min(last, applied)) {
 			return fmt.Errorf("the record has forked: the leader has different log entries from this node. "+
 				"This node has already applied its own entries from index %d to %d, and keeps them. "+
-				`If "parley status" shows this node as forked, follow its instructions`, first, applied)
+				"If the cluster's status shows this node as forked, follow the instructions there", first, applied)
 		}
 	}
 	if s.KeepSnapshotEntry && snapshot != nil && snapshot.Index == last {

@@ -89,7 +89,7 @@ func (w *Wire) checkHistory(peer, history string) error {
 		return nil
 	}
 	return fmt.Errorf("%w: %s has history %.32q, but %s has %q. One of the two was not restored when the others were restored "+
-		`from a backup: "parley status" shows which. Stop that node, `+
+		"from a backup: the cluster's status shows which. Stop that node, "+
 		"rename its data directory and restart it to fetch the record from the others",
 		ErrOtherHistory, peer, history, w.capital, own)
 }

@@ -64,7 +64,7 @@ func InitCommand(e *console.Env) *cli.Command {
 			if c.String("hosts") == "" {
 				up := advice.LineOn("up", "", advice.Flag("data", folder)...)
 				next = "These nodes can run only on this machine. To start them: " + up + "\n" +
-					`To use several machines, rerun "parley init" with --hosts FILE and a new directory.`
+					"To use several machines, create the cluster again with --hosts FILE and a new directory."
 			}
 			return e.Print("Created %s with directories for %s\n\n%s\n%s\n"+
 				"%sKeep the directories private: they contain secret keys.\nKeep %s: you need it to issue new certificates.\n",
@@ -118,5 +118,5 @@ func unlistedText(s *scenarios.Scenario) (lines string) {
 		return ""
 	}
 	return "These terms and values are not in any listed plan, but all capitals can read them in the initial configuration:\n" + lines +
-		"If any are secret, such as a fallback or a red line, remove them from the file and rerun \"parley init\".\n"
+		"If any are secret, such as a fallback or a red line, remove them from the file and create the cluster again.\n"
 }
