@@ -11,8 +11,9 @@
 // this process remembers the commands that it has made, and [Wrap] keeps exactly those whole. So no output
 // can show a mark, and no text of a user can forge or end one. Do not change a command after it is made.
 //
-// A mark does not reach another process. A fixed mention of a few words, such as "parley status", needs none,
-// because [Wrap] breaks no quotation that fits a line.
+// A mark does not reach another process. A fixed mention of a few words, such as "parley restore --help", needs none,
+// because [Wrap] breaks no quotation that fits a line. A node does not know with which flags a reader has chosen the
+// cluster, so its texts say in words what to do, or point to a command's help.
 package advice
 
 import (
@@ -40,6 +41,14 @@ func Quoted(line string) string {
 
 // Bare is like [Quoted], but returns the line as it is.
 func Bare(line string) string { return remember(mark{text: line, line: line}) }
+
+// IsCommand reports whether a line has only a marked command, with or without an indent.
+func IsCommand(line string) bool {
+	line = strings.TrimLeft(line, " ")
+	made.RLock()
+	defer made.RUnlock()
+	return slices.ContainsFunc(made.marks, func(m mark) bool { return m.line == line })
+}
 
 // File returns the name of a file or directory as an argument that cannot be taken for a flag.
 func File(name string) string {

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -80,6 +81,7 @@ func screen(e *console.Env, c *cli.Context) *Screen {
 func (s *Screen) Room() int { return max(s.height-2, 1) }
 
 // fit cuts off what the screen has no room for, because it would scroll the table away. Empty lines go first.
+// A command is shown whole or not at all. The terminal continues a long one in the next rows, so it can still be copied.
 func (s *Screen) fit(frame string) string {
 	if s == nil {
 		return frame
@@ -90,8 +92,16 @@ func (s *Screen) fit(frame string) string {
 		lines = slices.DeleteFunc(lines, func(line string) bool { return line == "" })
 	}
 	fitted := ""
-	for _, line := range lines[:min(room, len(lines))] {
-		fitted += ansi.Truncate(line, s.Width, "…") + "\n"
+	for _, line := range lines {
+		if !advice.IsCommand(line) {
+			line = ansi.Truncate(line, s.Width, "…")
+		}
+		rows := strings.Count(ansi.Hardwrap(line, s.Width, true), "\n") + 1
+		if rows > room {
+			break
+		}
+		room -= rows
+		fitted += line + "\n"
 	}
 	return fitted
 }
