@@ -54,3 +54,20 @@ func TestNoHabitIsACommand(t *testing.T) {
 		}
 	}
 }
+
+func TestAHintForAnUnknownCommandKeepsTheCluster(t *testing.T) {
+	t.Parallel()
+	app := App(&console.Env{})
+	for typed, want := range map[string]string{
+		"stop":                    `use "parley down" to stop`,
+		"stop --data talks":       `use "parley down --data talks" to stop`,
+		"kill north --data=a&b":   `use "parley crash CAPITAL --data 'a&b'" to kill`,
+		"reboot --context office": `use "parley restart --context office" to start`,
+		"stop --context office":   `use "parley down --data DIR" to stop`,
+	} {
+		_, err := cmdline.OrderArgs(app, strings.Fields(typed))
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("parley %s: got %v, want %s", typed, err, want)
+		}
+	}
+}
