@@ -124,6 +124,13 @@ func IsSheet(name string) bool {
 	return slices.Contains([]string{".csv", ".tsv", ".txt", ".md", ".xlsx", ".xlsm", ".xls", ".ods"}, strings.ToLower(filepath.Ext(name)))
 }
 
+// CanReadAgain reports whether another command would get the same text under this name, which is not so for a pipe.
+func CanReadAgain(name string) bool {
+	info, err := os.Stat(name)
+	isPipe := err == nil && info.Mode()&os.ModeNamedPipe != 0
+	return !isPipe && name != "-" && name != "/dev/stdin"
+}
+
 // ReadBackup reads and checks the backup in a file or, if the name is "-", on standard input.
 func ReadBackup(e *console.Env, name string) (*record.Backup, error) {
 	var from io.Reader = e.Stdin

@@ -23,7 +23,7 @@ const mostWarnings = 3
 func printWarnings(e *console.Env, run *report.Run, all []scenarios.Problem) {
 	all = scenarios.FoldWarnings(slices.DeleteFunc(all, func(w scenarios.Problem) bool { return w.Cosmetic }))
 	file, shown := run.Scenario.File, min(len(all), mostWarnings)
-	if run.Vote != nil || file == "-" { // parley check would see the file's own vote, or could not read the input again
+	if run.Vote != nil || !inputs.CanReadAgain(file) { // parley check would see the file's own vote, or could not read the input again
 		shown = len(all)
 	}
 	for _, w := range all[:shown] {

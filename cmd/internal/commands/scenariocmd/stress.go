@@ -97,6 +97,9 @@ func runStress(e *console.Env, c *cli.Context) error {
 		Survives: survives, NoLonger: !wantsAll, SkipCostly: !wantsAll,
 		Progress: progress, Shortest: shortest,
 	}
+	if !inputs.CanReadAgain(o.File) {
+		o.File = "FILE"
+	}
 	if s.Original != nil {
 		o.Added, o.Original = s.Added, s.Original.Named()
 	}

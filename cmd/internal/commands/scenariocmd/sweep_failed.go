@@ -2,12 +2,12 @@ package scenariocmd
 
 import (
 	"fmt"
-	"os"
 	"slices"
 
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -17,9 +17,7 @@ import (
 // after merge, and for a scenario that came from standard input or a pipe.
 func replayFile(c *cli.Context) string {
 	name := c.Args().First()
-	info, err := os.Stat(name)
-	isPipe := err == nil && info.Mode()&os.ModeNamedPipe != 0
-	if isPipe || slices.Contains([]string{"merge", "-", "/dev/stdin"}, name) {
+	if name == "merge" || !inputs.CanReadAgain(name) {
 		return ""
 	}
 	return name
