@@ -39,14 +39,18 @@ func (s *Session) DownAdviceOnce(down ...string) string {
 }
 
 func (s *Session) howToRenew(id string) string {
-	return "To renew it, run " + advice.CommandOn("rotate", "certificate", s.As(id)...)
+	flags := s.As(id)
+	if s.Folder == "" && s.wholeFolder() != "" { // the certificate authority is in the cluster's directory
+		flags = append(advice.Flag("as", id), s.DataFlag()...)
+	}
+	return "To renew it, run " + advice.CommandOn("rotate", "certificate", flags...)
 }
 
 // CertificateText says that a node's certificate has expired or soon will, and how to renew it.
 // The node's own notice has no flags, because it is for the machine that has the certificate authority.
 func (s *Session) CertificateText(x *host.Machine) string {
 	until := s.certificateEnd(x.ID)
-	if s.Folder == "" || until.IsZero() {
+	if s.wholeFolder() == "" || until.IsZero() {
 		return x.Certificate
 	}
 	tense := "expires"
