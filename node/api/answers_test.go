@@ -158,6 +158,7 @@ func TestRefusedRequests(t *testing.T) {
 		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"propose","draft":{"procedure":7}}`, 400, "draft.procedure"},
 		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"report","of":"force"}`, 400, `\"of\" has a string where a list of strings is expected`},
 		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"amend","set":{}}`, 400, `\"set\" has an object where a list of objects is expected`},
+		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"amend","set":{"buffer":"5 km"}}`, 400, `as in \"set\": [{`},
 		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"extend","for":5}`, 400, `\"for\" has a number where a string is expected`},
 		{"POST", "/v1/moves", "kyiv", "application/json", `{"verb":"consent","version":1.5}`, 400, `\"version\" has 1.5 where a whole number is expected`},
 		{"POST", "/v1/moves", "kyiv", "application/json", `[]`, 400, "the body has a list where an object is expected"},

@@ -121,6 +121,9 @@ func (r *request) readBody(w http.ResponseWriter, v any) error {
 		_ = http.NewResponseController(w).SetReadDeadline(time.Time{}) // the deadline was for the body; a request that waits for a leader may take longer
 		err = decodeStrict(body, v)
 	}
+	if _, isMove := v.(*MoveRequest); isMove && err != nil {
+		err = fmt.Errorf("%w%s", err, termsHint(body))
+	}
 	if err != nil {
 		return problem(http.StatusBadRequest, CodeMalformed, "%s received an invalid request: %v", r.URL.Path, err)
 	}

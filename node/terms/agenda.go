@@ -57,6 +57,15 @@ func (s *State) table(m *Move, carryOut func(*Move) *refusal) *refusal {
 	return nil
 }
 
+// agendaHint ends the refusal of a move that offers an unknown term.
+func (s *State) agendaHint() string {
+	if s.edition().HasOpenAgenda() {
+		return ""
+	}
+	return "; this cluster's terms are fixed. To allow any term, create a cluster from a list of names " +
+		"or, in Go, set Charter.Edition to EditionOpenAgenda"
+}
+
 // indexTerms adds the charter's newest terms to s.termAt.
 func (s *State) indexTerms() {
 	all := s.charter.Terms
