@@ -50,11 +50,6 @@ func ExampleClient() {
 
 // startTalks runs a conference of Kyiv alone in this process, and proposes a plan.
 func startTalks() (folder string, stop func()) {
-	check := func(err error) {
-		if err != nil {
-			log.Fatal(err)
-		}
-	}
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
 	folder, err := os.MkdirTemp("", "talks")
