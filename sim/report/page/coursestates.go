@@ -11,6 +11,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/core/rafttime"
 )
 
 // timeAt returns the scenario time at a Raft time.
@@ -47,7 +48,7 @@ func (p *plotter) addLeaders() {
 			leads[c] = len(p.Spans)
 			words := []string{fmt.Sprintf("Raft leader, term %d", int(r[3])), "Raft leader"}
 			if after := took[uint64(r[3])]; after > 0 {
-				words = slices.Insert(words, 0, words[0]+", after "+sim.Seconds(after))
+				words = slices.Insert(words, 0, words[0]+", after "+rafttime.Seconds(after))
 			}
 			p.Spans = append(p.Spans, span{Kind: spanLeader, From: at, To: max(at, p.run.EndsAt), Open: true,
 				FromOrder: order, Lanes: []int{c}, Words: words})

@@ -10,7 +10,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/core/rafttime"
 	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/report/page/browser"
 )
@@ -310,7 +310,7 @@ func TestTheTimelineHasTheTimeOfAnElection(t *testing.T) {
 			got = append(got, s.Words[0])
 		}
 	}
-	want := []string{"Raft leader, term 2", "Raft leader, term 3, after " + sim.Seconds(run.Report.Failovers[0].Took)}
+	want := []string{"Raft leader, term 2", "Raft leader, term 3, after " + rafttime.Seconds(run.Report.Failovers[0].Took)}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -1,0 +1,12 @@
+// Package rafttime writes a Raft time in the same way for expectations, reports and pages.
+package rafttime
+
+import (
+	"fmt"
+	"time"
+)
+
+// Seconds writes a Raft time: "1.483 s". It rounds down, so the figure is under a limit only if the time is.
+func Seconds(d time.Duration) string {
+	return fmt.Sprintf("%.3f s", d.Truncate(time.Millisecond).Seconds())
+}
