@@ -1,6 +1,9 @@
 package parser
 
 import (
+	"bytes"
+	"strings"
+
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -30,6 +33,11 @@ func document(n *syntax.Node) *model.Document {
 // questions has the ids of the questions. Each id must be a key in the file, with one word or text
 // as its value. An empty answer is "". The error is an [*model.Errors].
 func ReadAnswers(file string, src []byte, questions []string) (map[string]string, error) {
+	if len(bytes.TrimSpace(src)) == 0 { // the usual advice for an empty file is about scenarios
+		const empty = `the file is empty; add a line such as "QUESTION: ANSWER" for each of these questions: %s`
+		p := NewParser(file)
+		return nil, p.Catch(func() { p.Stop(model.Position{Line: 1, Column: 1}, "", empty, strings.Join(questions, ", ")) })
+	}
 	answers := map[string]string{}
 	_, err := ReadRespelled(file, src, func(p *Parser, v syntax.Value) {
 		p.checkMapping(v, "an answers file", questions)

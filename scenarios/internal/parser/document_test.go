@@ -34,6 +34,7 @@ func TestReadAnswers(t *testing.T) {
 		"how-many: [2]\noutcome: x\n":            "a.yaml:1:",
 		"how-many: 2\nhow-many: 3\noutcome: x\n": "duplicate",
 		"":                                       "a.yaml:1:1",
+		" \n":                                    "for each of these questions: how-many, outcome",
 		"- 2\n":                                  "must be a mapping",
 		"how-many: " + strings.Repeat("[", 2000) + "\n": "levels deep",
 	} {
