@@ -175,6 +175,10 @@ func testPage(t *testing.T, repo, path, searchPath string) {
 	if name, _ := filepath.Rel(repo, path); testing.Short() && !slices.Contains(firstPages, filepath.ToSlash(name)) {
 		t.Skip("NOT RUN with -short: the commands of this page")
 	}
+	if _, err := exec.LookPath("curl"); err != nil && testing.Short() { // make test needs only Go
+		t.Log("NOT RUN: the calls of curl on this page")
+		list = slices.DeleteFunc(list, func(s pageStep) bool { return strings.HasPrefix(s.run, "curl ") })
+	}
 	dir, out := t.TempDir(), t.TempDir()
 	script := prelude
 	for i, s := range list {
