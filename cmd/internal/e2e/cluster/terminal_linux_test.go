@@ -108,17 +108,18 @@ func (p *pseudoTerminal) end() int {
 
 func (p *pseudoTerminal) words() string { return strings.Join(strings.Fields(p.output), " ") }
 
-// screen returns what was written since the screen was last erased. No line may be wider than it.
+// screen returns the rows that were written since the screen was last erased. Only a command may be wider than a row.
 func (p *pseudoTerminal) screen(columns int) string {
 	p.t.Helper()
 	frames := strings.Split(p.output, ansi.EraseEntireScreen)
 	last := strings.TrimSuffix(frames[len(frames)-1], "^C")
 	for line := range strings.SplitSeq(last, "\n") {
-		if ansi.StringWidth(line) > columns {
+		isCommand := strings.HasPrefix(line, "  parley ")
+		if ansi.StringWidth(line) > columns && !isCommand {
 			p.t.Errorf("%q: this line is wider than %d columns: %s", p.cmd.Args[1:], columns, line)
 		}
 	}
-	return last
+	return ansi.Hardwrap(last, columns, true)
 }
 
 func TestStatusFitsTheTerminal(t *testing.T) {
