@@ -9,6 +9,7 @@ import (
 	"os"
 	"time"
 
+	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -40,9 +41,10 @@ func ExampleClient_Follow() {
 
 	cluster := must(conference.Client())
 	defer cluster.Close()
-	submit := func(by host.Peer, move terms.Move) { must(cluster.Interfaces(by).SubmitUntilKnown(ctx, move)) }
+	north, south := cluster.Interfaces(cluster.Peers[0]), cluster.Interfaces(cluster.Peers[1])
+	submit := func(by *api.Client, move terms.Move) { must(by.SubmitUntilKnown(ctx, move)) }
 	draft := &terms.Draft{Procedure: "talks", Terms: []terms.Setting{{Term: "buffer", Value: terms.Choice("20 km")}}}
-	submit(cluster.Peers[0], terms.Move{Verb: terms.VerbPropose, Plan: "truce", Draft: draft})
+	submit(north, terms.Move{Verb: terms.VerbPropose, Plan: "truce", Draft: draft})
 
 	for event, err := range cluster.Interfaces(cluster.Peers...).Follow(ctx, 0) { // changes to another node if one stops
 		check(err)
@@ -55,7 +57,7 @@ func ExampleClient_Follow() {
 			leader := must(cluster.MakeLeader(ctx, "north")).Leader // so that the output is always the same
 			check(nodes[leader].Close(ctx))
 			fmt.Println("stopped the leader:", leader)
-			submit(cluster.Peers[1], terms.Move{Verb: terms.VerbConsent, Plan: "truce", Version: 1})
+			submit(south, terms.Move{Verb: terms.VerbConsent, Plan: "truce", Version: 1})
 		case terms.VerbConsent:
 			fmt.Println("consent from:", move.Capital)
 			return
