@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/urfave/cli/v2"
+
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/inputs"
 	"github.com/parley-sim/parley/node/advice"
@@ -102,5 +104,13 @@ func printOldDefault(ctx context.Context, e *console.Env, s *inputs.Source, seed
 	}
 	if w := report.OldDefault(ctx, &report.Run{Scenario: s.Scenario, Report: played.Report}, s.Text); w != nil {
 		printWarning(e, s.File, *w)
+	}
+}
+
+// printObjectionNote says that the flags have turned a veto into an objection, if the output has no heading that says so.
+func printObjectionNote(e *console.Env, c *cli.Context, s *inputs.Source) {
+	lacksHeading := c.Bool("quiet") || c.Bool("json") || c.IsSet("for")
+	if lacksHeading && s.Vote != nil && s.Vote.Objectors != nil {
+		e.PrintErr("parley: note: %s: %s", s.File, s.Vote.ObjectionNote())
 	}
 }
