@@ -164,6 +164,7 @@ func (w *Sweep) possibleInputs() []*input {
 	for i := range s.Plans {
 		all = append(all, procedureInputs(s, i)...)
 	}
+	all = append(all, w.voteInputs()...)
 	for _, t := range s.Charter.Terms {
 		var plans []int // the indexes of the plans that set the term
 		for i := range s.Plans {

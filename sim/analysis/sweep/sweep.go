@@ -50,6 +50,7 @@ type Sweep struct {
 	Config
 	Base    *scenarios.Scenario // the scenario of the file, in which nothing varies
 	inputs  []*input            // what varies from run to run
+	votes   *votes              // nil unless the rule or the veto varies
 	program *sim.Program        // the scenario, ready to be played without Raft
 	first   bool                // the sweep comes from a results file of format 1
 
@@ -91,6 +92,9 @@ func New(c Config, s *scenarios.Scenario) (*Sweep, error) {
 		}
 		w.inputs = append(w.inputs, inputs...)
 	}
+	if err := w.votes.prepare(); err != nil {
+		return nil, err
+	}
 	if w.Direct && w.onlySeedVaries() && !drawsFromSeed(s) && !s.Bargains() {
 		return nil, errors.New("no time in this scenario is random (it has no range such as 1d..2d), so with --direct all runs " +
 			"would be the same: vary something other than the seed, such as a term (--vary TERM=VALUE,VALUE)")
@@ -128,8 +132,11 @@ func drawsFromSeed(s *scenarios.Scenario) bool {
 
 // Variant returns the scenario of a run: a copy in which each input has its value in this run. Runs
 // are counted from 1.
-func (w *Sweep) Variant(run int) *scenarios.Scenario {
-	s := *w.Base
+func (w *Sweep) Variant(run int) *scenarios.Scenario { return w.variantOf(w.baseOf(run), run) }
+
+// variantOf applies the inputs of a run, except for the rule and the veto, to a copy of a scenario.
+func (w *Sweep) variantOf(base *scenarios.Scenario, run int) *scenarios.Scenario {
+	s := *base
 	s.Parties, s.Plans, s.Script = slices.Clone(s.Parties), slices.Clone(s.Plans), slices.Clip(s.Script)
 	for i := range s.Plans {
 		s.Plans[i].Draft.Terms = slices.Clone(s.Plans[i].Draft.Terms)

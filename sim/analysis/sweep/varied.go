@@ -15,16 +15,15 @@ import (
 // fileOf returns the scenario file with the inputs of a run, except for its random faults.
 func (w *Sweep) fileOf(run int) (*faultfile.File, error) {
 	want := w.Variant(run)
-	file, err := faultfile.Read(w.Text)
+	file, err := w.baseFileOf(run)
 	if err == nil {
-		file.Scenario.SetAdded(w.Added)
 		file, err = file.Fixed(want.Seed)
 	}
 	if err != nil {
 		return nil, err
 	}
 	v := &varied{file: file}
-	if want.Horizon != w.Base.Horizon {
+	if want.Horizon != w.baseOf(run).Horizon {
 		v.set(faultfile.Duration(want.Horizon), "horizon")
 	}
 	for i := range want.Charter.Procedures {
@@ -41,6 +40,19 @@ func (w *Sweep) fileOf(run int) (*faultfile.File, error) {
 		}
 	}
 	return v.file, v.err
+}
+
+// baseFileOf returns the scenario file under the vote of a run.
+func (w *Sweep) baseFileOf(run int) (*faultfile.File, error) {
+	if w.votes != nil {
+		changed := w.votes.of(run)
+		return &faultfile.File{Text: string(changed.Text), Scenario: changed.Scenario}, nil
+	}
+	file, err := faultfile.Read(w.Text)
+	if err == nil {
+		file.Scenario.SetAdded(w.Added)
+	}
+	return file, err
 }
 
 // varied writes into a file what a variant has otherwise. After an error, it does nothing more.
