@@ -30,9 +30,14 @@ func (m *Sum) addFailed(r *Result) {
 }
 
 // Failed returns the number of runs in which an expectation failed.
-func (s *Summary) Failed() int {
+func (s *Summary) Failed() int { return s.expected(NotHeld) }
+
+// Unjudged returns the number of runs that cannot show whether the expectations held.
+func (s *Summary) Unjudged() int { return s.expected(Unjudged) }
+
+func (s *Summary) expected(result string) int {
 	for _, o := range s.Expectations {
-		if o.Outcome == NotHeld {
+		if o.Outcome == result {
 			return o.Runs
 		}
 	}
@@ -41,9 +46,12 @@ func (s *Summary) Failed() int {
 
 // expectationsSection says how often the expectations held, and in which runs they failed.
 func (s *Summary) expectationsSection() chart.Section {
-	blocks := []chart.Block{sharesChart("The scenario's expectations", s.Expectations)}
+	blocks := []chart.Block{sharesChart("The scenario's expectations", s.Expectations, !s.hasRepeats)}
 	if len(s.FailedRuns) > 0 {
-		blocks = slices.Concat(blocks, s.failedList(), s.replayAdvice(s.FailedRuns[0]))
+		blocks = append(blocks, s.failedList()...)
+		for _, p := range s.replayAdvice(s.FailedRuns[0]) {
+			blocks = append(blocks, p)
+		}
 	}
 	return chart.Section{Heading: "What was expected", Blocks: blocks}
 }
@@ -65,40 +73,73 @@ func (s *Summary) failedList() []chart.Block {
 }
 
 // replayAdvice says how to play a failed run again.
-func (s *Summary) replayAdvice(f FailedRun) []chart.Block {
+func (s *Summary) replayAdvice(f FailedRun) []chart.Para {
 	if s.isFirstFormat && !s.onlySeedVaries {
-		return []chart.Block{para(chart.Unsure, "These runs cannot be replayed, because an early version of parley played them, "+
+		return []chart.Para{para(chart.Unsure, "These runs cannot be replayed, because an early version of parley played them, "+
 			"which drew its inputs differently.")}
 	}
-	blocks := []chart.Block{para(chart.Plain, "To replay run %d: %s", f.Run, s.replayCommand(f))}
+	blocks := []chart.Para{para(chart.Plain, "To replay run %d: %s", f.Run, s.replayCommand(f))}
 	if s.ReplayFile == "" {
 		blocks = append(blocks, para(chart.Plain, "Replace FILE with the scenario's file."))
 	}
 	if s.ReplayVersion != "" && s.ReplayVersion != s.version {
 		blocks = append(blocks, para(chart.Unsure, "These results come from another version (%s), so a replay can end differently.", s.version))
 	}
+	if s.FailedExample != "" {
+		command := append([]string{"run", advice.File(s.FailedExample)}, s.backendFlags()...)
+		blocks = append(blocks, para(chart.Plain, "It is also saved as a file: %s", advice.Line(command...)))
+	}
 	return blocks
 }
 
 // replayCommand returns a command that plays only this run, and exits with 1 if the run fails again.
 func (s *Summary) replayCommand(f FailedRun) string {
-	arguments := []string{advice.File(cmp.Or(s.ReplayFile, "FILE"))}
-	add := func(flag, value string) { arguments = append(arguments, advice.Flag(flag, value)...) }
-	if s.On == onDirect {
-		arguments = append(arguments, "--direct")
-	}
-	for _, step := range s.added {
-		add("with", step)
-	}
 	if s.onlySeedVaries {
-		add("seed", fmt.Sprint(f.Seed))
-		return advice.Line(slices.Concat([]string{"run"}, arguments)...)
+		return advice.Line(slices.Concat([]string{"run"}, s.scenarioArguments(), advice.Flag("seed", fmt.Sprint(f.Seed)))...)
 	}
-	add("runs", strconv.Itoa(s.Runs))
+	shard := advice.Flag("shard", Shard{f.Run, s.Runs}.String())
+	return advice.Line(slices.Concat(s.sweepArguments(), shard, []string{"--strict"})...)
+}
+
+func (s *Summary) backendFlags() []string {
+	if s.On == onDirect {
+		return []string{"--direct"}
+	}
+	return nil
+}
+
+// scenarioArguments returns the arguments that run and sweep have in common.
+func (s *Summary) scenarioArguments() []string {
+	arguments := append([]string{advice.File(cmp.Or(s.ReplayFile, "FILE"))}, s.backendFlags()...)
+	for _, step := range s.added {
+		arguments = append(arguments, advice.Flag("with", step)...)
+	}
+	return arguments
+}
+
+// sweepArguments returns the command that repeats the whole sweep.
+func (s *Summary) sweepArguments() []string {
+	arguments := slices.Concat([]string{"sweep"}, s.scenarioArguments(), advice.Flag("runs", strconv.Itoa(s.Runs)))
 	for _, spec := range s.Vary {
-		add("vary", spec)
+		arguments = append(arguments, advice.Flag("vary", spec)...)
 	}
-	add("seed", fmt.Sprint(s.Seed))
-	add("shard", Shard{f.Run, s.Runs}.String())
-	return advice.Line(slices.Concat([]string{"sweep"}, arguments, []string{"--strict"})...)
+	return append(arguments, advice.Flag("seed", fmt.Sprint(s.Seed))...)
+}
+
+// InputsOf lists the inputs of a run, with its seed and the number of its random faults.
+func (w *Sweep) InputsOf(run int) chart.Section {
+	section := chart.Section{Heading: fmt.Sprintf("Run %d of %s has these inputs:", run, withCommas(w.Runs))}
+	add := func(name, value string) {
+		section.Blocks = append(section.Blocks, chart.Para{Mark: "-", Text: name + ": " + value})
+	}
+	add("seed", fmt.Sprint(w.seedOf(run)))
+	for _, in := range w.inputs {
+		if !in.isSeed() {
+			add(w.names[in], in.text(in.draw(run)))
+		}
+	}
+	if horizon := w.Variant(run).Horizon; horizon != w.Base.Horizon {
+		add("horizon", horizon.String())
+	}
+	return section
 }

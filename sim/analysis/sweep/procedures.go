@@ -98,64 +98,38 @@ type ByWindow struct {
 	Share
 }
 
-// grid counts the runs of a plan by the classes of its procedure and of its window.
-type grid struct {
-	procedure, window int // indexes of inputs
-	known, adopted    [maxClasses][maxClasses]int
-}
-
-// newGrid returns the grid of a plan, or nil unless both its procedure and its window vary.
-func (w *Sweep) newGrid(plan string) *grid {
+// byProcedure returns the shares of the i-th plan, or nil unless both its procedure and its window vary.
+func (m *Sum) byProcedure(i int) (all []ByProcedure) {
+	inputs, plan := m.sweep.inputs, m.sweep.Base.Plans[i].ID
 	find := func(key string) int {
-		return slices.IndexFunc(w.inputs, func(in *input) bool { return in.replaces[0] == plan+"."+key })
+		return slices.IndexFunc(inputs, func(in *input) bool { return in.replaces[0] == plan+"."+key })
 	}
-	if g := (grid{procedure: find(procedureKey), window: find(windowKey)}); g.procedure >= 0 && g.window >= 0 {
-		return &g
-	}
-	return nil
-}
-
-// add counts a run, if g is not nil. classes has the class of each input.
-func (g *grid) add(outcome terms.Outcome, classes []int) {
-	if g == nil || outcome == Unknown {
-		return
-	}
-	g.known[classes[g.procedure]][classes[g.window]]++
-	if outcome == terms.Adopted {
-		g.adopted[classes[g.procedure]][classes[g.window]]++
-	}
-}
-
-// summary returns the shares of the grid, or nil if g is nil.
-func (g *grid) summary(inputs []*input) (all []ByProcedure) {
-	if g == nil {
+	procedure, window := find(procedureKey), find(windowKey)
+	if procedure < 0 || window < 0 {
 		return nil
 	}
-	for i, name := range inputs[g.procedure].labels {
-		row := ByProcedure{Procedure: name}
-		for j, label := range inputs[g.window].labels {
-			row.Windows = append(row.Windows, ByWindow{label, shareOf(g.adopted[i][j], g.known[i][j])})
+	g := m.gridOf(i, inputs[window], inputs[procedure])
+	for column, name := range g.columns {
+		p := ByProcedure{Procedure: name}
+		for row, label := range g.rows {
+			p.Windows = append(p.Windows, ByWindow{label, g.shares[row][column]})
 		}
-		all = append(all, row)
+		all = append(all, p)
 	}
 	return all
 }
 
-// gridTable shows how often a plan was adopted: a row for each window, a column for each procedure.
-func gridTable(all []ByProcedure) chart.Block {
-	t := chart.Table{Title: "How often the plan was adopted, by window and procedure", Head: []string{"window"}, Right: []bool{false}}
+// proceduresChart shows how often a plan was adopted: a row for each window, a column for each procedure.
+func proceduresChart(all []ByProcedure) chart.Block {
+	var g grid
 	for _, x := range all[0].Windows {
-		t.Rows = append(t.Rows, []string{x.Window})
+		g.rows = append(g.rows, x.Window)
 	}
-	for _, p := range all {
-		t.Head, t.Right = append(t.Head, p.Procedure), append(t.Right, true)
-		for j, x := range p.Windows {
-			cell := "no runs"
-			if x.Of > 0 {
-				cell = fmt.Sprintf("%.0f %% of %s", 100*x.Share.Share, withCommas(x.Of))
-			}
-			t.Rows[j] = append(t.Rows[j], cell)
+	for column, p := range all {
+		g.columns = append(g.columns, p.Procedure)
+		for row, x := range p.Windows {
+			g.shares[row][column] = x.Share
 		}
 	}
-	return t
+	return g.chart(windowKey, procedureKey)
 }

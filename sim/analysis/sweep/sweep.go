@@ -51,6 +51,7 @@ type Sweep struct {
 	Base    *scenarios.Scenario // the scenario of the file, in which nothing varies
 	inputs  []*input            // what varies from run to run
 	votes   *votes              // nil unless the rule or the veto varies
+	names   map[*input]string   // what a table calls each input
 	program *sim.Program        // the scenario, ready to be played without Raft
 	first   bool                // the sweep comes from a results file of format 1
 
@@ -74,11 +75,12 @@ func New(c Config, s *scenarios.Scenario) (*Sweep, error) {
 		c.Vary = []string{"seed"}
 	}
 	c.Scenario = s.ID
-	w := &Sweep{Config: c, Base: s}
+	w := &Sweep{Config: c, Base: s, names: map[*input]string{}}
 	before := map[string]string{} // by part of the scenario: the value of --vary that sets it
 	for _, spec := range c.Vary {
 		inputs, err := w.parseVary(spec)
 		for _, in := range inputs {
+			w.names[in] = in.nameIn(spec, len(inputs))
 			in.random = policy.Hash(w.Seed, in.keys[0])
 			for _, what := range in.replaces {
 				if first := before[what]; first != "" && err == nil {

@@ -1,11 +1,11 @@
 package sweep
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/report/chart"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -52,8 +52,9 @@ func (v *RefusedVetoes) summary() *RefusedVetoes {
 	return new(*v)
 }
 
-func (v *RefusedVetoes) warning() chart.Para {
-	return para(chart.Unsure, "In %s, a veto by %s was refused and did not count as a no. The plan was adopted in %s of them. "+
+// warning takes the number of runs in words, and " on PLAN" or "".
+func (v *RefusedVetoes) warning(runs, onPlan string) string {
+	return fmt.Sprintf("In %s, a veto by %s%s was refused and did not count as a no. The plan was adopted in %s of them. "+
 		"A veto needs an open vote and a rule that gives the capital a veto. For a no that counts under any rule, use \"object\".",
-		text.Count(v.Runs, "run"), text.Join(v.Capitals, "or"), withCommas(v.Adopted))
+		runs, text.Join(v.Capitals, "or"), onPlan, withCommas(v.Adopted))
 }

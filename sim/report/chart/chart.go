@@ -39,7 +39,7 @@ type Section struct {
 	Blocks  []Block
 }
 
-// Block is a part of a section: [Para], [Line], [Bars], [Scatter] or [Table].
+// Block is a part of a section: [Para], [Line], [Note], [Bars], [Scatter], [Grid] or [Table].
 type Block interface {
 	text(p *text.Page)             // writes the block for a terminal
 	html() (name string, data any) // the name of a template in page.html, and the data for it
@@ -87,7 +87,7 @@ func Text(w io.Writer, o Options, title string, sections ...Section) error {
 
 func isPara(b Block) bool {
 	switch b.(type) {
-	case Para, Line:
+	case Para, Line, Note:
 		return true
 	}
 	return false

@@ -16,7 +16,6 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/inputs"
 	"github.com/parley-sim/parley/node/advice"
-	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 	"github.com/parley-sim/parley/sim/worker"
 )
@@ -38,12 +37,13 @@ func SweepCommand(e *console.Env) *cli.Command {
 			console.CountFlag("workers", "use `N` parallel workers", runtime.NumCPU(), 1024, "one per CPU"),
 			&cli.StringFlag{Name: "out", Usage: "write each run's inputs and outcome to file `F` (.jsonl or .csv)"},
 			&cli.StringFlag{Name: "examples", Usage: "save an example scenario in directory `DIR` for each " +
-				"outcome caused by faults"},
+				"outcome caused by faults, and for the first failed run"},
 			console.BoolFlag("resume", "skip the runs that are already in the --out file (.jsonl only)"),
 			&cli.StringFlag{Name: "shard", Usage: "run only shard `I/N`; 2/8 is the second of 8 shards"},
 			&cli.StringFlag{Name: "shard-from-zero", Usage: "like --shard `I/N`, but numbered from 0, " +
 				"as in a Kubernetes indexed Job"},
-			console.BoolFlag("strict", "exit with status 1 if an expectation failed in any run"),
+			console.BoolFlag("strict", "exit with status 1 if an expectation failed in any run, or with 3 if no run could check them"),
+			console.BoolFlag("verbose", "also print the details: times, who blocked each plan, and which inputs matter"),
 			console.BoolFlag("json", "print the summary as JSON"),
 			&cli.StringFlag{Name: "html", Usage: "write an HTML summary with charts to file `F`"},
 		),
@@ -92,15 +92,15 @@ func runSweep(e *console.Env, c *cli.Context) error {
 		return console.Usagef("sweep: --shard: with %d runs, shard %s would be empty; "+
 			"use fewer shards or increase --runs", w.Runs, shard)
 	}
-	player, on := w.OnStateMachine, sim.Direct
+	player := w.OnStateMachine
 	if w.Direct {
 		debug.SetGCPercent(800) // the runs need little memory, so less frequent garbage collection is faster
 	} else {
-		player, on = onRaft(e, w), sim.Virtual
+		player = onRaft(e, w)
 	}
-	printOldDefault(c.Context, e, s, s.Seed, on)
+	printOldDefault(c.Context, e, s, s.Seed, backendOf(w))
 	return summarize(e, c, w, shard, func(played int, emit func(*sweep.Result) error) error {
-		return w.PlayRest(c.Context, shard, played, c.Int("workers"), player, emit)
+		return w.PlayRest(c.Context, shard, played, c.Int("workers"), w.WithoutRepeats(player), emit)
 	})
 }
 
@@ -221,8 +221,8 @@ func summarize(e *console.Env, c *cli.Context, w *sweep.Sweep, shard sweep.Shard
 	}
 	s := sum.Summary()
 	s.ReplayFile, s.ReplayVersion = replayFile(c), sweepVersion()
-	unwritten := writeExamples(e, c, sum, s)
-	if err := errors.Join(e.OutputCharts(c, s, s.Title(), s.Report()), unwritten); err != nil {
+	unwritten := writeExamples(e, c, w, sum, s)
+	if err := errors.Join(printSweep(e, c, w, shard, s), unwritten); err != nil {
 		return err
 	}
 	return sweepStatus(e, c, s)

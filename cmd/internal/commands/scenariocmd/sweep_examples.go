@@ -10,10 +10,11 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
+	"github.com/parley-sim/parley/sim/worker"
 )
 
 // writeExamples writes the files of --examples, if that is set, and names them in the summary.
-func writeExamples(e *console.Env, c *cli.Context, sum *sweep.Sum, s *sweep.Summary) error {
+func writeExamples(e *console.Env, c *cli.Context, w *sweep.Sweep, sum *sweep.Sum, s *sweep.Summary) error {
 	folder := c.String("examples")
 	if folder == "" {
 		return nil
@@ -25,8 +26,8 @@ func writeExamples(e *console.Env, c *cli.Context, sum *sweep.Sum, s *sweep.Summ
 	if stop(); err != nil {
 		return err
 	}
-	if len(examples) == 0 {
-		e.PrintErr("parley: no examples were saved, because no fault changed a plan's outcome")
+	if len(examples) == 0 && s.Failed() == 0 {
+		e.PrintErr("parley: no examples were saved, because no fault changed a plan's outcome and no expectation failed")
 	}
 	files := map[string]string{}
 	for _, x := range examples {
@@ -34,8 +35,18 @@ func writeExamples(e *console.Env, c *cli.Context, sum *sweep.Sum, s *sweep.Summ
 			files[x.Name] = x.Text
 		}
 	}
+	failedName, failedText := failedExample(e, c, w, s)
+	if err := c.Context.Err(); err != nil {
+		return err
+	}
+	if failedName != "" {
+		files[failedName] = failedText
+	}
 	if err := writeScenarios(folder, files); err != nil {
 		return err
+	}
+	if failedName != "" {
+		s.FailedExample = filepath.Join(folder, failedName)
 	}
 	for _, x := range examples {
 		path := filepath.Join(folder, x.Name)
@@ -50,4 +61,20 @@ func writeExamples(e *console.Env, c *cli.Context, sum *sweep.Sum, s *sweep.Summ
 		}
 	}
 	return nil
+}
+
+// failedExample returns the file of the first failed run. The name is "" if there is no such file.
+func failedExample(e *console.Env, c *cli.Context, w *sweep.Sweep, s *sweep.Summary) (name, text string) {
+	if len(s.FailedRuns) == 0 {
+		return "", ""
+	}
+	run := s.FailedRuns[0].Run
+	name, text, err := w.FailedExample(c.Context, run, func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+		r := e.Pool.Play(ctx, &worker.Job{Scenario: s, On: backendOf(w)})
+		return r.Report, r.Err
+	})
+	if err != nil && c.Context.Err() == nil {
+		e.PrintErr("parley: failed run %d was not saved: %v", run, err)
+	}
+	return name, text
 }

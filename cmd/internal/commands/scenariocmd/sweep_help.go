@@ -1,17 +1,23 @@
 package scenariocmd
 
-const sweepHelp = `Runs a scenario many times with randomly chosen inputs, counts the outcomes,
-and shows which inputs matter most.
+const sweepHelp = `Runs a scenario with different inputs, and shows under which conditions each
+plan passes. Lists of values give a row for each combination, and a range
+shows where the outcome changes. If the seed or faults vary too, each row
+has the share of runs that adopted the plan.
 
 Examples:
-  parley sweep march-truce --runs 100 --vary "crashes=0.5/d for 1d..3d"
-  parley sweep talks.yaml --direct --vary truce.window=2d..10d
+  parley sweep talks.yaml --vary rule=majority,2/3 --vary veto=moscow,none
+  parley sweep march-truce --direct --vary window=12h..5d
+  parley sweep march-truce --runs 100 --vary seed --vary crashes=0.5/d
   parley sweep merge part-1.jsonl part-2.jsonl
 
 FILE is a scenario file, a built-in scenario's id, or - for standard input.
 
 Each --vary takes an input and a range (A..B) or a list of values (A,B):
-  seed                        a different seed for each run (the default)
+  seed                        a different seed for each run
+  rule=majority,2/3           the voting rule, as in "parley run --rule"
+  veto=moscow,none            who has a veto; write several holders as
+                              [kyiv,moscow]
   moscow.walk_away=40..80     the fewest points that Moscow accepts
   kyiv.replies_in=6h..48h     how long Kyiv takes to vote; the same delay
                               applies to all its votes in a run
@@ -36,18 +42,22 @@ Each --vary takes an input and a range (A..B) or a list of values (A,B):
 
 You can replace the capital with a group, or omit it, as in
 replies_in=6h..3d. Each capital with that setting then gets its own value.
+The same goes for the plan, as in window=1d,2d,5d.
+
+Without --vary, only the seed varies. With --vary, every run has the file's
+seed, and so the same elections and random times, unless you add --vary seed.
 
 Faults need nodes, so leave out --direct to vary them. A rate of 0.5/d means
 one fault every two days on average, and "for" is optional. Random crashes
 and cuts skip any node or link that already has a fault in the script.
 
-If you vary the procedure, a capital may have a veto in only some runs. The
-summary counts the runs in which a scripted veto was refused (refused_vetoes
-in JSON).
+Varying rule or veto skips the file's expectations. If a capital loses its
+veto that way, its scripted veto counts as an objection. If you vary the
+procedure instead, such a veto is refused, and the summary says so.
 
-The summary names the first five runs in which an expectation failed, and
-prints a command that replays the first. With nodes, it also shows each
-run's slowest failover, in simulated Raft time.
+If an expectation fails, the summary has a command that replays the first
+such run. A shard of one run, such as --shard 30/1000, prints that run's
+inputs and report, unless you add --json, --html or --out.
 
 To split a sweep across machines, use --shard 1/8 on one, 2/8 on the next,
 and so on, each with --out. "parley sweep merge" combines their .jsonl files
@@ -57,4 +67,5 @@ Exit status:
   0  all runs finished
   1  a consistency check failed in a run; with --strict, also an expectation
   2  invalid arguments or input file
-  3  the sweep was interrupted, or a run could not finish`
+  3  the sweep was interrupted, or a run could not finish; with --strict,
+     also if the expectations were unknown in every run`

@@ -1,0 +1,63 @@
+package scenariocmd
+
+import (
+	"errors"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/analysis/sweep"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/chart"
+	"github.com/parley-sim/parley/sim/worker"
+)
+
+// printSweep prints the summary, and writes the page of --html. For a shard of one run, it prints that run instead,
+// unless a flag asks for the shard's results.
+func printSweep(e *console.Env, c *cli.Context, w *sweep.Sweep, shard sweep.Shard, s *sweep.Summary) error {
+	wantsResults := c.Bool("json") || slices.ContainsFunc([]string{"html", "out"}, c.IsSet)
+	if shard.Count(w.Runs) == 1 && !wantsResults {
+		return printReplay(e, c, w, shard.First())
+	}
+	sections := s.Answer()
+	if c.Bool("verbose") {
+		sections = append(sections, s.Report()...)
+	}
+	var text strings.Builder
+	err := errors.Join(chart.Text(&text, e.Style(c), "", sections...),
+		e.WriteFile(c.String("html"), func(to io.Writer) error { return chart.Page(to, s.Title(), s.Page()...) }),
+		e.Output(c, s, text.String()))
+	var flags []string
+	if c.Bool("strict") {
+		flags = append(flags, "--strict")
+	}
+	if warning := s.SeedWarning(flags...); warning != "" {
+		e.PrintErr("parley: warning: %s", warning)
+	}
+	return err
+}
+
+// printReplay prints the inputs of a run, and the report that parley run gives.
+func printReplay(e *console.Env, c *cli.Context, w *sweep.Sweep, number int) error {
+	s, on := w.Variant(number), backendOf(w)
+	played := e.Pool.Play(c.Context, &worker.Job{Scenario: s, On: on})
+	run := report.Run{Scenario: s, Seed: s.Seed, On: string(on), Report: played.Report, Err: played.Err, Verbose: c.Bool("verbose")}
+	if err := inputs.FindCauses(e, c, &run); err != nil {
+		return err
+	}
+	return errors.Join(chart.Text(e.Stdout, e.Style(c), "", w.InputsOf(number)),
+		e.Print("\n"),
+		report.Text(e.Stdout, &run, e.Style(c)))
+}
+
+func backendOf(w *sweep.Sweep) sim.Backend {
+	if w.Direct {
+		return sim.Direct
+	}
+	return sim.Virtual
+}

@@ -1,0 +1,139 @@
+package sweep
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/advice"
+	"github.com/parley-sim/parley/sim/report/chart"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// notes are the labelled lines below the tables of an answer.
+type notes []chart.Block
+
+func (n *notes) add(label string, look chart.Look, format string, args ...any) {
+	*n = append(*n, chart.Note{Label: label, Para: para(look, format, args...)})
+}
+
+// part writes "2 of 200 runs".
+func (a *answer) part(n int) string { return withCommas(n) + " of " + a.amount(a.counted.Played) }
+
+// planNotes says what the table of a plan leaves out.
+func (a *answer) planNotes(p *PlanSummary) (n notes) {
+	ofPlan, onPlan := "", ""
+	if len(a.Base.Plans) > 1 {
+		ofPlan, onPlan = " of "+p.ID, " on "+p.ID
+	}
+	for _, c := range p.Changed {
+		change := outcomeWords(c.Outcome) + " instead of " + outcomeWords(c.WithoutFaults)
+		if c.Change != "" {
+			change = c.sameBut()
+		}
+		n.add("Faults", chart.Unsure, "changed the outcome%s in %s: %s%s",
+			ofPlan, a.amount(c.Runs), change, a.exampleAdvice(p.ID, c.key()))
+	}
+	if p.FailsEitherWay > 0 {
+		n.add("Faults", chart.Plain, "changed only how %s fails in %s", p.ID, a.amount(p.FailsEitherWay))
+	} else if len(p.Changed) == 0 && p.Known > 0 && a.hasRandomFaults() {
+		n.add("Faults", chart.Plain, "did not change the outcome%s in any run", ofPlan)
+	}
+	if p.RefusedVetoes != nil {
+		n.add("Note", chart.Unsure, "%s", p.RefusedVetoes.warning(a.amount(p.RefusedVetoes.Runs), onPlan))
+	}
+	if p.NotInForce > 0 {
+		n.add("Note", chart.Unsure, "In %s, %s was adopted but did not enter into force.", a.amount(p.NotInForce), p.ID)
+	}
+	switch {
+	case p.Time == nil || !a.layout.hasChance:
+	case about(p.Time.Least) == about(p.Time.Most):
+		n.add("Time", chart.Plain, "to agreement%s: %s", onPlan, about(p.Time.Most))
+	default:
+		n.add("Time", chart.Plain, "to agreement%s: median %s, worst %s", onPlan, about(p.Time.Median), about(p.Time.Most))
+	}
+	return n
+}
+
+// exampleAdvice continues a note about a changed outcome, if an example of that outcome was saved.
+func (a *answer) exampleAdvice(plan, key string) string {
+	i := slices.IndexFunc(a.runs.Plans, func(p PlanSummary) bool { return p.ID == plan })
+	for _, c := range a.runs.Plans[i].Changed {
+		if c.key() == key && c.Example != "" {
+			return "\nTo see one of them: " + advice.Line("run", advice.File(c.Example))
+		}
+	}
+	return ""
+}
+
+// notes returns the notes that are about no single plan.
+func (a *answer) notes() (n notes) {
+	for _, o := range a.counted.Technical {
+		if failureWords[o.Outcome] != "" {
+			n.add("Nodes", chart.Bad, "%s in %s", failureWords[o.Outcome], a.part(o.Runs))
+		}
+	}
+	if a.runs.limitsTime || a.onlySeedVaries() {
+		for _, of := range a.counted.timed() {
+			n.add("Raft", chart.Plain, "%s", a.counted.slowestWords(of, a.unit))
+		}
+		if len(a.counted.timed()) > 0 {
+			n.add("", chart.Faint, "Simulated times are not a forecast for a cluster.")
+		}
+	}
+	for _, remark := range a.runs.remarks() {
+		n = append(n, chart.Note{Label: "Note", Para: remark})
+	}
+	if a.hasUndrawnCases() && a.runs.Shard == "" {
+		n.add("Note", chart.Unsure, "Some cases were not drawn, and are not counted. To try more, increase --runs.")
+	}
+	return slices.Concat(n, a.seedNotes(), a.expectationNotes())
+}
+
+// hasUndrawnCases reports whether no run has some combination of listed values.
+func (a *answer) hasUndrawnCases() bool {
+	if len(a.Base.Plans) == 0 || !a.hasTable {
+		onlyLists := !slices.ContainsFunc(a.all, (*input).isRange)
+		return onlyLists && float64(a.counted.Played) < a.all.cases()
+	}
+	drawn := map[int]bool{}
+	for key := range a.runs.sum.plans[0].rows {
+		drawn[key.listed] = true
+	}
+	return len(drawn) < int(a.lists.cases())
+}
+
+func (a *answer) seedNotes() (n notes) {
+	warning := a.runs.SeedWarning()
+	switch {
+	case warning != "" && a.isPage: // a terminal gets the warning on standard error
+		n.add("Seed", chart.Unsure, "%s", text.UpperFirst(warning))
+	case !a.seedVaries():
+		n.add("Seed", chart.Plain, "%d in every run; to vary elections and random times, add --vary seed", a.Base.Seed)
+	case !a.layout.hasChance:
+		n.add("Seed", chart.Plain, "has no effect, because these runs have no nodes and no random times")
+	}
+	return n
+}
+
+func (a *answer) expectationNotes() (n notes) {
+	failed, unknown := a.counted.Failed(), a.counted.Unjudged()
+	if held := a.counted.expected(Held); held > 0 && failed == 0 {
+		n.add("Expect", chart.Good, "held in %s", a.part(held))
+	}
+	if unknown > 0 {
+		cause := "a technical failure, or an expectation that cannot be checked"
+		if a.Direct {
+			cause = "an expectation that cannot be checked, such as one about Raft with --direct"
+		}
+		n.add("Expect", chart.Unsure, "UNKNOWN in %s, because of %s", a.part(unknown), cause)
+	}
+	if failed > 0 {
+		lines := []string{fmt.Sprintf("FAILED in %s.", a.part(failed))}
+		for _, p := range a.runs.replayAdvice(a.runs.FailedRuns[0]) {
+			lines = append(lines, p.Text)
+		}
+		n.add("Expect", chart.Bad, "%s %s", lines[0], strings.Join(lines[1:], "\n"))
+	}
+	return n
+}
