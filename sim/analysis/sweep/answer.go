@@ -88,7 +88,7 @@ func (a *answer) planBlocks(i int, rows []row) []chart.Block {
 	case a.layout.hasChance:
 		blocks := []chart.Block{a.sharesTable(id, rows)}
 		if t[terms.Adopted] < t.known() {
-			blocks = append(blocks, para(chart.Plain, "Of the other runs, %s is %s.", id, text.Join(t.others(), "and")))
+			blocks = append(blocks, para(chart.Plain, "Other outcomes: %s of %s.", text.Join(t.others(), "and"), a.amount(t.known())))
 		}
 		return blocks
 	}

@@ -84,6 +84,9 @@ func (a *answer) notes() (n notes) {
 	for _, remark := range a.runs.remarks() {
 		n = append(n, chart.Note{Label: "Note", Para: remark})
 	}
+	if a.axis != nil && a.counted.Played < a.runs.Played {
+		n.add("Cases", chart.Plain, "%s; the other runs repeat one of them", withCommas(a.counted.Played))
+	}
 	if a.hasUndrawnCases() && a.runs.Shard == "" {
 		n.add("Note", chart.Unsure, "Some cases were not drawn, and are not counted. To try more, increase --runs.")
 	}

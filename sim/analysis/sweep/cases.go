@@ -18,6 +18,14 @@ func (in *input) isChance() bool { return in.isSeed() || in.faults != nil }
 // isRange reports whether the input has more values than --vary has listed.
 func (in *input) isRange() bool { return in.count > uint64(strings.Count(in.values, ",")+1) }
 
+// label writes value number x for a table.
+func (in *input) label(x uint64) string {
+	if in.shown != nil {
+		return in.shown(x)
+	}
+	return in.text(x)
+}
+
 // nameIn returns the key that a value of --vary uses, or the input's full key if that value gives several inputs.
 func (in *input) nameIn(spec string, inputs int) string {
 	if inputs > 1 {
@@ -60,7 +68,7 @@ func hashOf(inputs []*input, run int) (hash uint64) {
 func (c conditions) values(number int) []string {
 	all := make([]string, len(c))
 	for i, in := range slices.Backward(c) {
-		all[i] = in.text(uint64(number) % in.count)
+		all[i] = in.label(uint64(number) % in.count)
 		number /= int(in.count)
 	}
 	return all

@@ -135,11 +135,17 @@ func (w *Sweep) InputsOf(run int) chart.Section {
 	add("seed", fmt.Sprint(w.seedOf(run)))
 	for _, in := range w.inputs {
 		if !in.isSeed() {
-			add(w.names[in], in.text(in.draw(run)))
+			add(w.names[in], in.label(in.draw(run)))
 		}
 	}
-	if horizon := w.Variant(run).Horizon; horizon != w.Base.Horizon {
+	horizon := w.Variant(run).Horizon
+	if horizon != w.baseOf(run).Horizon {
 		add("horizon", horizon.String())
+	}
+	if w.votes != nil {
+		for _, remark := range w.voteRemarks(w.playDirect(run).LostVetoes) {
+			section.Blocks = append(section.Blocks, chart.Para{Text: remark})
+		}
 	}
 	return section
 }

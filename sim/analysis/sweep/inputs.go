@@ -32,6 +32,7 @@ type input struct {
 	random uint64                                // seed from which its values are drawn
 	count  uint64                                // number of values, all equally likely; 0 for random faults, where x is the seed from which they are drawn
 	text   func(x uint64) string                 // writes value number x for reports and results files; for faults, it writes how many there are
+	shown  func(x uint64) string                 // writes a value for a table; nil: like text
 	isJSON bool                                  // whether text returns a number, "true" or "false": JSON writes these without quotes
 	apply  func(s *scenarios.Scenario, x uint64) // sets value number x in a scenario
 	last   bool                                  // it is applied after the other inputs, since it builds on them

@@ -18,6 +18,7 @@ const (
 )
 
 const procedureHint = `Each value must name one of the file's procedures. To compare voting rules,
+use --vary rule=majority,unanimous. To compare whole procedures,
 define them under "procedures" instead of "procedure", for example:
   procedures:
     majority: {rule: majority, window: 5d}

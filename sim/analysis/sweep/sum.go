@@ -22,6 +22,8 @@ type Sum struct {
 	failed []FailedRun           // see Summary.FailedRuns
 	times  map[string][]timedRun // by the keys of Result.Slowest
 
+	lost *LostVetoes
+
 	layout layout
 	once   *Sum // has one run of each case; nil if the runs of a case can differ, or with more than maxDistinct cases
 }
@@ -85,6 +87,7 @@ func (m *Sum) count(r *Result) {
 	m.expected[r.Expected]++
 	m.addFailed(r)
 	m.addTimes(r)
+	m.lost = m.lost.joined(r.LostVetoes)
 	classes := make([]int, len(m.classes))
 	for i, in := range m.sweep.inputs {
 		x := in.draw(r.Run)

@@ -57,6 +57,7 @@ func (w *Sweep) readVotes(in *input, values string) error {
 		w.votes.rule = in
 	} else {
 		w.votes.veto = in
+		in.shown = func(x uint64) string { return w.holderNames(items[x]) }
 	}
 	return nil
 }
@@ -71,6 +72,30 @@ func holdersOf(value string) []string {
 		names[i] = strings.TrimSpace(names[i])
 	}
 	return names
+}
+
+// holderNames writes a value of the veto with the names of the capitals.
+func (w *Sweep) holderNames(value string) string {
+	var ids []string
+	for _, c := range w.Base.Charter.Capitals {
+		ids = append(ids, c.ID)
+	}
+	names := holdersOf(value)
+	for i, typed := range names {
+		if c := w.Base.Charter.Capital(scenarios.MatchID(typed, ids)); c != nil {
+			names[i] = w.Base.Charter.Name(c.ID)
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
+// voteRemarks says what follows from a varied rule or veto, in runs that have lost the given vetoes.
+func (w *Sweep) voteRemarks(lost *LostVetoes) []string {
+	remarks := lost.notes(w.Base)
+	if w.votes != nil && len(w.Base.Expect) > 0 {
+		remarks = append(remarks, "The file's expectations are skipped, because the rule or the veto varies.")
+	}
+	return remarks
 }
 
 // prepare edits the file for each combination. It does nothing if v is nil.

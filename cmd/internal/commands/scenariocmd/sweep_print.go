@@ -47,6 +47,7 @@ func printReplay(e *console.Env, c *cli.Context, w *sweep.Sweep, number int) err
 	s, on := w.Variant(number), backendOf(w)
 	played := e.Pool.Play(c.Context, &worker.Job{Scenario: s, On: on})
 	run := report.Run{Scenario: s, Seed: s.Seed, On: string(on), Report: played.Report, Err: played.Err, Verbose: c.Bool("verbose")}
+	run.Vote = &[]string{} // the file alone gives another run, so the report must not suggest commands for the file
 	if err := inputs.FindCauses(e, c, &run); err != nil {
 		return err
 	}
