@@ -55,6 +55,9 @@ func (w Words) aboutAgreement(p *account.Plan) []Line {
 	}
 	add("%s.", adopted)
 	lines = append(lines, w.silenceLines(p)...)
+	for _, line := range w.passedOverLines(p) {
+		lines = append(lines, Line{Text: line, Kind: AboutVeto})
+	}
 	if over && (w.verbose || a.Facts.Ending == nil || a.Facts.Ending.Cause != terms.EndedAsAgreed) {
 		lines = append(lines, Line{Text: w.endedOr(a.Facts.Ending, a.Because, a.Extensions > 0), Kind: AboutEnd})
 	}

@@ -52,10 +52,8 @@ func (w Words) attempt(a account.Answer, who []string) string {
 	if w.omitted != nil { // the caller tells the attempts that a signature proves
 		return ""
 	}
-	it, them, its := "it", "it", w.its(who)
-	if its == "their" {
-		it, them = "they", "them"
-	}
+	it, them := w.pronouns(who)
+	its := w.its(who)
 	owned := func(m *terms.Move) string {
 		if len(who) > 1 {
 			return its + " " + cmp.Or(irregularPlurals[m.Verb], MoveNoun(m)+"s")

@@ -143,7 +143,13 @@ func (w Words) powerlessVetoes(p *account.Plan) []string {
 	if who == nil {
 		return nil
 	}
-	lines := []string{w.hasNoVeto(who) + ", so " + w.its(who) + " veto" + only(len(who) > 1, "es") + " did not count as a no vote."}
+	lacksVeto := w.hasNoVeto(who)
+	isAmongThem := func(x account.PassedOver) bool { return slices.Contains(who, x.Answer.Capital) }
+	if slices.ContainsFunc(p.PassedOver, isAmongThem) { // the capital has a veto in another stage
+		they, _ := w.pronouns(who)
+		lacksVeto = w.ListAll(who) + " had no veto when " + they + " tried to use one"
+	}
+	lines := []string{lacksVeto + ", so " + w.its(who) + " veto" + only(len(who) > 1, "es") + " did not count as a no vote."}
 	for _, id := range who {
 		if a := p.Answer(id); a.IsMove() && a.Counts != terms.Absent {
 			lines = append(lines, w.Whose(id)+" earlier "+countedNouns[a.Counts]+" still counts.")

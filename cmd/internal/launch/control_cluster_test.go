@@ -21,7 +21,7 @@ func must(t *testing.T, err error) {
 func foundStopped(t *testing.T, folder string) *host.Conference {
 	t.Helper()
 	names := []string{"north", "south", "isle"}
-	s, err := SourceOfNames(names, "unanimous", "5d", nil)
+	s, err := SourceOfNames(names, "unanimous", "5d", nil, nil)
 	must(t, err)
 	places, err := host.Loopback(names)
 	must(t, err)

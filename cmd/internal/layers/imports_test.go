@@ -47,7 +47,8 @@ var layers = []struct{ who, mustNotImport, why string }{
 		"sim/internal/analyst/...", "a reader of the core can skip the analyst's papers"},
 	{"sim/report", "sim/analysis/... sim/workbench/...", "a report says what happened"},
 	{"sim/internal/explain/account", "ours -node/terms -scenarios -sim -sim/internal/explain/replay -sim/internal/core/outages " +
-		"-sim/internal/core/quorum -sim/internal/core/deadline -sim/internal/core/instant -sim/internal/core/veto -sim/internal/core/hold",
+		"-sim/internal/core/quorum -sim/internal/core/deadline -sim/internal/core/instant -sim/internal/core/veto -sim/internal/core/hold " +
+		"-sim/internal/explain/meaning",
 		"every output words the account, so it words nothing"},
 	{"sim/internal/explain/...", "sim/internal/teaching/...", "a run is explained in the same way for students and for others"},
 	{"sim/internal/explain/contrast", "ours -node/terms -scenarios -sim -sim/internal/explain/account -sim/internal/core/deadline",

@@ -186,6 +186,8 @@ type Plan struct {
 
 	VetoedBy []string // whose vetoes have stopped it; its stored outcome can be "rejected"
 
+	PassedOver []PassedOver // the veto holders without whom it was adopted, stage by stage; nil unless it is adopted
+
 	Obstacle *Obstacle // set if it is adopted, and cannot enter into force
 
 	Replacements []Replacement // those that wait, of it or by it

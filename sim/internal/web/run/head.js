@@ -127,8 +127,9 @@ export function leadsWithReason(plan, run) {
  */
 function leadOf(plan, run) {
   const standing = untoldVetoes(plan);
-  if (leadsWithReason(plan, run)) return joined(plan.reason, standing, plan.endedVetoes);
-  return joined(standing, plan.yielded || plan.endedVetoes, !run.political && plan.harmless);
+  const passedOver = plan.passedOver ?? [];
+  if (leadsWithReason(plan, run)) return joined(plan.reason, standing, plan.endedVetoes, ...passedOver);
+  return joined(standing, plan.yielded || plan.endedVetoes, ...passedOver, !run.political && plan.harmless);
 }
 
 /**
@@ -231,8 +232,9 @@ function countOf(plans) {
  */
 function otherVetoes(plans, shown, listed) {
   const vetoesOf = (/** @type {Plan} */ plan) =>
-    joined(listed.includes(plan) ? untoldVetoes(plan) : plan.standingVetoes, plan.endedVetoes);
+    joined(listed.includes(plan) ? untoldVetoes(plan) : plan.standingVetoes, plan.endedVetoes, ...(plan.passedOver ?? []));
   const vetoed = plans.filter((other) => other.plan !== shown.plan && vetoesOf(other));
-  if (vetoed.length > MOST_PLANS) return [`${vetoed.length} other plans had vetoes.`];
+  const orPassed = vetoed.some((other) => other.passedOver) ? ", or passed without a veto holder" : "";
+  if (vetoed.length > MOST_PLANS) return [`${vetoed.length} other plans had vetoes${orPassed}.`];
   return vetoed.map((other) => `${other.title}: ${vetoesOf(other)}`);
 }

@@ -33,7 +33,7 @@
 /**
  * @typedef {{k: number, plan: string, title: string, version: number, outcome: string, decidedAt?: number, byFault?: string, named?: string[],
  *   result: string, yielded?: string, needs?: string[], stage?: number, laterVoters?: string[],
- *   endedVetoes?: string, standingVetoes?: string,
+ *   endedVetoes?: string, standingVetoes?: string, passedOver?: string[],
  *   badge: string, badgeSign: string, headline: string, reason: string,
  *   opening?: string, why?: string, harmless?: string, parties: Party[], lines: Line[], steps: string[][] | null}} Plan
  */

@@ -2061,8 +2061,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   }
   function leadOf(plan, run) {
     const standing = untoldVetoes(plan);
-    if (leadsWithReason(plan, run)) return joined(plan.reason, standing, plan.endedVetoes);
-    return joined(standing, plan.yielded || plan.endedVetoes, !run.political && plan.harmless);
+    const passedOver = plan.passedOver ?? [];
+    if (leadsWithReason(plan, run)) return joined(plan.reason, standing, plan.endedVetoes, ...passedOver);
+    return joined(standing, plan.yielded || plan.endedVetoes, ...passedOver, !run.political && plan.harmless);
   }
   function untoldVetoes(plan) {
     const isOfOtherCause = plan.byFault || plan.outcome === "adopted" || plan.outcome === "withdrawn";
@@ -2115,9 +2116,10 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     return `${count(plans.length, "more plan")}: ${counts.join("; ")}.`;
   }
   function otherVetoes(plans, shown2, listed) {
-    const vetoesOf = (plan) => joined(listed.includes(plan) ? untoldVetoes(plan) : plan.standingVetoes, plan.endedVetoes);
+    const vetoesOf = (plan) => joined(listed.includes(plan) ? untoldVetoes(plan) : plan.standingVetoes, plan.endedVetoes, ...plan.passedOver ?? []);
     const vetoed = plans.filter((other) => other.plan !== shown2.plan && vetoesOf(other));
-    if (vetoed.length > MOST_PLANS) return [`${vetoed.length} other plans had vetoes.`];
+    const orPassed = vetoed.some((other) => other.passedOver) ? ", or passed without a veto holder" : "";
+    if (vetoed.length > MOST_PLANS) return [`${vetoed.length} other plans had vetoes${orPassed}.`];
     return vetoed.map((other) => `${other.title}: ${vetoesOf(other)}`);
   }
 
