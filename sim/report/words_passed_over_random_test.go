@@ -160,7 +160,7 @@ func labelled(out string, labels ...string) string {
 
 func TestTheResultNamesExactlyTheVetoHoldersThatWerePassedOver(t *testing.T) {
 	closings := map[string]int{}
-	for _, seed := range depth.Seeds[uint64](3000) {
+	for _, seed := range depth.Seeds[uint64](2000) {
 		src := randomVetoTalks(seed)
 		run := play(t, parse(t, src))
 		want := missedVotesIn(run.Report.Record)

@@ -133,3 +133,20 @@ script:
 		t.Errorf("the picture has %q", got)
 	}
 }
+
+func TestThePageNamesAVetoHolderThatWasPassedOver(t *testing.T) {
+	plans := filmOf(play(t, "talks.yaml", []byte(`format: 2
+capitals: [oslo, rome, bern]
+procedure: {rule: majority, veto: [rome], window: 5d}
+script:
+  - {propose: truce, terms: {zone: 10 km}, by: oslo}
+  - {veto: truce, citing: zone, by: rome}
+  - {amend: truce, set: {zone: 5 km}, by: oslo}
+  - {consent: truce, by: bern}
+`))).Plans
+	last := plans[len(plans)-1]
+	want := []string{"Rome vetoed truce v1.", "Rome has a veto, but v2 was adopted without its vote."}
+	if !slices.Equal(last.PassedOver, want) || last.EndedVetoes != "" {
+		t.Errorf("got %q and %q, want only %q", last.PassedOver, last.EndedVetoes, want)
+	}
+}

@@ -62,7 +62,7 @@ func (k Keys) Of(v terms.Value) string {
 		return string(v.Kind) + ":" + v.String()
 	}
 	if k[v.Choice] == "" {
-		m := Read(v.Choice)
+		m := Read(strings.ToLower(v.Choice))
 		if flag, err := scenarios.ReadFlag(v.Choice); err == nil && m.amount == "" {
 			m.rest = strconv.FormatBool(flag)
 		}

@@ -1,0 +1,53 @@
+package launch
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/node/host"
+)
+
+func sourceOf(t *testing.T, names, veto, callers string) *inputs.Source {
+	t.Helper()
+	s, err := SourceOfNames(strings.Fields(names), "majority", "5d", strings.Fields(veto), strings.Fields(callers))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func TestVetoNoneMeansNobodyUnlessACapitalHasThatName(t *testing.T) {
+	for names, want := range map[string][]string{"oslo rome bern": nil, "oslo rome none": {"none"}} {
+		_, got := splitVeto(sourceOf(t, names, "none", "").Charter.Procedures[0].Stages[0].Rule)
+		if !slices.Equal(got, want) {
+			t.Errorf("%s: %v have a veto, want %v", names, got, want)
+		}
+	}
+}
+
+func TestAClusterResumesOnlyWithItsOwnCallers(t *testing.T) {
+	const names = "oslo rome bern"
+	places := map[string]host.Location{}
+	for _, name := range strings.Fields(names) { // no node is started
+		places[name] = host.Location{Address: name + ".example:7000"}
+	}
+	conference, _, err := Found(sourceOf(t, names, "", "rome,bern"), filepath.Join(t.TempDir(), "talks"), places, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	resume := func(callers string) error {
+		isSet := func(flag string) bool { return flag == "callers" && callers != "" }
+		return CheckResume(conference, sourceOf(t, names, "", callers), isSet)
+	}
+	for _, callers := range []string{"", "bern rome"} {
+		if err := resume(callers); err != nil {
+			t.Errorf("callers %q: %v", callers, err)
+		}
+	}
+	if err := resume("oslo"); err == nil || !strings.Contains(err.Error(), "only rome and bern can close") {
+		t.Errorf("other callers: %v", err)
+	}
+}

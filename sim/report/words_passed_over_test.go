@@ -1,0 +1,161 @@
+package report_test
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/report"
+)
+
+const (
+	romeHasVeto = "rule: {yes: 2}, veto: [rome], window: 5d"
+	vetoZone    = "veto: truce, citing: zone, by: rome; "
+	narrowZone  = "amend: truce, set: {zone: 5 km}, by: oslo; "
+	restoreZone = "amend: truce, set: {zone: 10 km}, by: oslo; "
+	bernAgrees  = "consent: truce, by: bern; "
+	copyTruce   = "propose: pause, terms: {zone: 10 km, notice: 2 days}, by: oslo; "
+)
+
+// playTruce plays Oslo's proposal, and then some steps that each end with a semicolon.
+func playTruce(t *testing.T, procedure, steps string) *report.Run {
+	t.Helper()
+	src := "format: 2\ncapitals: [oslo, rome, bern, riga]\nprocedure: {" + procedure + "}\nscript:\n" +
+		"  - {propose: truce, terms: {zone: 10 km, notice: 48 hours}, by: oslo}\n"
+	for step := range strings.SplitSeq(strings.TrimRight(steps, "; "), ";") {
+		src += "  - {" + step + "}\n"
+	}
+	return play(t, parse(t, src))
+}
+
+func TestTheResultSaysHowAVetoHolderWasPassedOver(t *testing.T) {
+	const sameZone = "Rome vetoed truce v1, which had the same zone. "
+	without := func(version string) string {
+		return "Rome has a veto, but " + version + " was adopted without its vote"
+	}
+	for name, c := range map[string]struct{ steps, want string }{
+		"real change":   {vetoZone + narrowZone + bernAgrees, "Rome vetoed truce v1. " + without("v2") + "."},
+		"value is back": {vetoZone + narrowZone + restoreZone + bernAgrees, sameZone + without("v3") + "."},
+		"value is back after a compromise": {vetoZone + narrowZone + "consent: truce, by: rome;" + restoreZone + bernAgrees,
+			sameZone + without("v3") + "; it had consented to version 2."},
+		"reworded": {"veto: truce, by: rome; amend: truce, set: {notice: 2 days}, by: oslo;" + bernAgrees,
+			"Rome vetoed truce v1, which had the same terms. " + without("v2") + "."},
+		"new name":   {vetoZone + copyTruce + "consent: pause, by: bern", sameZone + without("v1") + "."},
+		"later veto": {copyTruce + bernAgrees + "call: truce, by: oslo; veto: pause, by: rome", "Rome has a veto, but Oslo closed the vote without it."},
+		"own call":   {bernAgrees + "call: truce, by: rome", "Rome has a veto, but closed the vote without a vote of its own."},
+		"lifted":     {vetoZone + "lift: truce, by: rome;" + bernAgrees, without("v1") + "; it had lifted its veto."},
+		"left":       {"leave: true, by: rome;" + bernAgrees, "Rome has a veto, but had left the talks before v1 was adopted."},
+		"joined":     {bernAgrees + "at: day 9, consent: truce, by: rome", without("v1") + "; it joined the agreement later."},
+		"condition": {vetoZone + "consent: truce, if: {consented: riga}, by: rome;" + bernAgrees,
+			sameZone + "Rome has a veto, and consented only on a condition that was not met."},
+		"consent":        {vetoZone + narrowZone + bernAgrees + "consent: truce, by: rome", ""},
+		"abstention":     {vetoZone + bernAgrees + "abstain: truce, by: rome", ""},
+		"deciding fault": {bernAgrees + "at: day 2, isolate: rome, for: 9d; at: day 3, " + vetoZone, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			run := playTruce(t, romeHasVeto, c.steps)
+			var plans strings.Builder
+			for _, v := range run.Report.Plans {
+				if err := report.WordsFor(run.Report).WriteVotes(&plans, &v, nil, wideRows); err != nil {
+					t.Fatal(err)
+				}
+			}
+			for _, out := range []string{text(t, run, wideRows), plans.String()} {
+				if got := labelled(out, "Veto"); got != c.want || !strings.Contains(out, "IN FORCE") {
+					t.Errorf("got %q, want %q in an adopted plan", got, c.want)
+				}
+			}
+		})
+	}
+}
+
+func TestHoldersThatWerePassedOverAlikeShareASentence(t *testing.T) {
+	run := playTruce(t, "rule: {yes: 2}, veto: [rome, riga], window: 5d", vetoZone+narrowZone+restoreZone+bernAgrees+"call: truce, by: bern")
+	if want := "Rome and Riga have a veto, but Bern closed the vote without them."; !strings.Contains(text(t, run, wideRows), want) {
+		t.Errorf("the report lacks %q", want)
+	}
+	const want = `[{"capital":"rome","closed":"call","caller":"bern","vetoed":{"plan":"truce","version":1,"unchanged":["zone"]}},` +
+		`{"capital":"riga","closed":"call","caller":"bern"}]`
+	if got := adoptedWithout[json.RawMessage](t, run); string(got) != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestAHolderThatWasPassedOverIsNotSaidToHaveNoVeto(t *testing.T) {
+	run := playTruce(t, "stages: [{rule: {yes: 2}}, {"+romeHasVeto+"}]", vetoZone+bernAgrees+"consent: truce, by: [oslo, bern]")
+	got := labelled(text(t, run, wideRows), "Why", "Veto")
+	if !strings.Contains(got, "Rome had no veto when it tried") || !strings.Contains(got, "Rome has a veto in stage 2") {
+		t.Error(got)
+	}
+}
+
+// typedAfter replays a run without its deadlines under an open agenda, as on a cluster, and adds some moves.
+func typedAfter(run *report.Run, moves ...terms.Move) (*terms.State, []terms.Entry) {
+	var played []terms.Move
+	for _, e := range run.Report.Record {
+		if e.Move.Verb != terms.VerbClock {
+			played = append(played, e.Move)
+		}
+	}
+	played[0].Charter = new(*played[0].Charter)
+	played[0].Charter.Edition, played[0].Charter.Terms = terms.EditionOpenAgenda, nil
+	last := played[len(played)-1]
+	state := terms.New(terms.Options{NoHashes: true, Verify: func(*terms.Submission, []byte) bool { return true }})
+	var record []terms.Entry
+	for i, m := range slices.Concat(played, moves) {
+		if i >= len(played) {
+			m.Conference, m.History, m.Time, m.Number = last.Conference, last.History, last.Time, state.LastNumber(m.Capital)+1
+		}
+		record = append(record, terms.Entry{Index: uint64(i + 1), Move: m, Result: state.Apply(&m)})
+	}
+	return state, record
+}
+
+func TestAnExpelledHolderWasPassedOver(t *testing.T) {
+	var moves []terms.Move
+	for _, id := range []string{"oslo", "bern", "riga"} {
+		moves = append(moves, terms.Move{Verb: terms.VerbExpel, Capital: id, Against: "rome"})
+	}
+	moves = append(moves, terms.Move{Verb: terms.VerbCall, Capital: "oslo", Plan: "truce", Version: 1})
+	state, record := typedAfter(playTruce(t, romeHasVeto, vetoZone+bernAgrees), moves...)
+	got := report.WordsForCommands(state.Charter()).Answer("RECORDED:", record, wideRows)
+	for _, want := range []string{"Rome vetoed truce v1", "Rome had a veto, but had been expelled before Oslo closed the vote"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("%q is missing in\n%s", want, got)
+		}
+	}
+}
+
+func TestAnAnswerSaysHowAMoveAvoidsAVeto(t *testing.T) {
+	const again = "Rome vetoed truce v1, which had the same zone; to block this version, it must veto again"
+	mistyped := []terms.Move{{Verb: terms.VerbVeto, Capital: "rome", Plan: "truce", Version: 1, Citing: []string{"monitors"}}}
+	for name, c := range map[string]struct {
+		procedure, steps string
+		typed            []terms.Move
+		want, not        string
+	}{
+		"value is back":     {romeHasVeto, vetoZone + narrowZone + restoreZone, nil, again, "REFUSED"},
+		"new name":          {romeHasVeto, vetoZone + copyTruce, nil, again, "REFUSED"},
+		"consent is needed": {"rule: unanimous", vetoZone + narrowZone + restoreZone, nil, "the same zone", "must veto"},
+		"real change":       {romeHasVeto, vetoZone + narrowZone, nil, "cleared", "same"},
+		"veto stands":       {romeHasVeto, vetoZone + "amend: truce, set: {notice: 1 day}, by: oslo", nil, "stands", "same"},
+		"own amendment":     {romeHasVeto, vetoZone + "amend: truce, set: {notice: 1 day}, by: rome", nil, "cleared", "same"},
+		"lifted":            {romeHasVeto, vetoZone + "lift: truce, by: rome;" + copyTruce, nil, "pause", "vetoed"},
+		"second veto":       {romeHasVeto, vetoZone + "veto: truce, citing: notice, by: rome", nil, "so zone is no longer cited", "REFUSED"},
+		"wider veto":        {romeHasVeto, vetoZone + "veto: truce, citing: [zone, notice], by: rome", nil, "VETOES", "no longer"},
+		"unknown term":      {romeHasVeto, bernAgrees, mistyped, "Rome is not blocking the plan; veto again", "VETOES"},
+		"still blocking":    {romeHasVeto, vetoZone, mistyped, "no term", "again"},
+		"mistyped term":     {romeHasVeto, "amend: truce, set: {notise: 1 day}, by: oslo", nil, `"notise" is a new term, separate from "notice"`, "REFUSED"},
+		"renamed term":      {romeHasVeto, "amend: truce, set: {notise: 1 day}, drop: notice, by: oslo", nil, "notise", "separate"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			state, record := typedAfter(playTruce(t, c.procedure, c.steps), c.typed...)
+			got := report.WordsForCommands(state.Charter()).Answer("ANSWER:", record, wideRows)
+			if !strings.Contains(got, c.want) || strings.Contains(got, c.not) {
+				t.Errorf("want %q, and not %q, in\n%s", c.want, c.not, got)
+			}
+		})
+	}
+}
