@@ -24,7 +24,7 @@ func (w Words) passedOverLines(p *account.Plan) []string {
 		return hasSilenceLine || hasFaultNote || p.FaultDecidedVote(x)
 	})
 	missing := grouped(untold, holderOf, func(x account.PassedOver, who []string) string {
-		return w.missingVote(p.View, x, who) + w.besideMissingVote(x, who)
+		return w.missingVote(p.View, x, who) + w.failedAttempt(x, who) + w.laterConsent(x, who)
 	})
 	return each(append(w.pastVetoes(p.PassedOver), missing...), func(clause string) string { return clause + "." })
 }
@@ -100,8 +100,8 @@ func (w Words) hasSeveralStages(v *terms.PlanView) bool {
 	return p != nil && len(p.Stages) > 1
 }
 
-// besideMissingVote continues [Words.missingVote] with what the capitals had tried, and whether they joined later.
-func (w Words) besideMissingVote(x account.PassedOver, who []string) string {
+// failedAttempt continues [Words.missingVote] with what the capitals had tried.
+func (w Words) failedAttempt(x account.PassedOver, who []string) string {
 	a := x.Answer
 	if w.book.IsForParty() { // the copy's own note says as much about faults as its reader may know
 		a.Fault = nil
@@ -109,9 +109,20 @@ func (w Words) besideMissingVote(x account.PassedOver, who []string) string {
 	if x.Vetoed != nil && a.PastNo != nil && *a.PastNo == (account.PastNo{Verb: terms.VerbVeto, Version: x.Vetoed.Version}) {
 		a.PastNo = nil // that veto has its own sentence
 	}
+	if a.Is == account.OnCondition && a.Fault != nil { // the fault has kept out a later vote
+		a.Is = account.KeptOut
+	}
 	attempt := w.attempt(a, who)
+	return only(attempt != "", "; "+attempt)
+}
+
+// laterConsent continues [Words.missingVote] for capitals that have accepted the plan since.
+func (w Words) laterConsent(x account.PassedOver, who []string) string {
 	they, _ := w.pronouns(who)
-	return only(attempt != "", "; "+attempt) + only(a.Joined, "; "+they+" joined the agreement later")
+	if x.ConsentedLater {
+		return "; " + they + " consented in a later stage"
+	}
+	return only(x.Answer.Joined, "; "+they+" joined the agreement later")
 }
 
 // vetoRemarks says how the last move has weakened or avoided a veto.
@@ -151,6 +162,8 @@ func (t *teller) passedOverByCall(plan string, events []terms.Event) []string {
 	if !t.book.IsDecided(plan) {
 		all = slices.DeleteFunc(all, func(x account.PassedOver) bool { return x.Answer.Stage != events[i].Stage })
 	}
-	missing := func(x account.PassedOver, who []string) string { return t.missingVote(t.book.Outline(plan), x, who) }
+	missing := func(x account.PassedOver, who []string) string {
+		return t.missingVote(t.book.Outline(plan), x, who) + t.laterConsent(x, who)
+	}
 	return append(t.pastVetoes(all), grouped(all, holderOf, missing)...)
 }

@@ -27,7 +27,7 @@ func playTruce(t *testing.T, procedure, steps string) *report.Run {
 	for step := range strings.SplitSeq(strings.TrimRight(steps, "; "), ";") {
 		src += "  - {" + step + "}\n"
 	}
-	return play(t, parse(t, src))
+	return playWithFaults(t, src)
 }
 
 func TestTheResultSaysHowAVetoHolderWasPassedOver(t *testing.T) {
@@ -50,6 +50,8 @@ func TestTheResultSaysHowAVetoHolderWasPassedOver(t *testing.T) {
 		"joined":     {bernAgrees + "at: day 9, consent: truce, by: rome", without("v1") + "; it joined the agreement later."},
 		"condition": {vetoZone + "consent: truce, if: {consented: riga}, by: rome;" + bernAgrees,
 			sameZone + "Rome has a veto, and consented only on a condition that was not met."},
+		"harmless fault": {bernAgrees + "at: day 2, crash: rome, for: 9d; at: day 3, abstain: truce, by: rome",
+			without("v1") + "; the crash of Rome's node kept its abstention from counting."},
 		"consent":        {vetoZone + narrowZone + bernAgrees + "consent: truce, by: rome", ""},
 		"abstention":     {vetoZone + bernAgrees + "abstain: truce, by: rome", ""},
 		"deciding fault": {bernAgrees + "at: day 2, isolate: rome, for: 9d; at: day 3, " + vetoZone, ""},
@@ -88,6 +90,14 @@ func TestAHolderThatWasPassedOverIsNotSaidToHaveNoVeto(t *testing.T) {
 	got := labelled(text(t, run, wideRows), "Why", "Veto")
 	if !strings.Contains(got, "Rome had no veto when it tried") || !strings.Contains(got, "Rome has a veto in stage 2") {
 		t.Error(got)
+	}
+}
+
+func TestAHolderThatWasPassedOverCanConsentInALaterStage(t *testing.T) {
+	run := playTruce(t, "stages: [{"+romeHasVeto+"}, {rule: {yes: 1}}]", bernAgrees+"at: day 9, consent: truce, by: rome")
+	const want = "Rome has a veto in stage 1, but v1 passed that stage without its vote; it consented in a later stage."
+	if got := labelled(text(t, run, wideRows), "Veto"); got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

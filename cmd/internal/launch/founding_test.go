@@ -1,6 +1,7 @@
 package launch
 
 import (
+	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -30,9 +31,10 @@ func TestVetoNoneMeansNobodyUnlessACapitalHasThatName(t *testing.T) {
 
 func TestAClusterResumesOnlyWithItsOwnCallers(t *testing.T) {
 	const names = "oslo rome bern"
+	at := func(port int) host.Endpoint { return host.Endpoint{Listen: fmt.Sprint("127.0.0.1:", port)} }
 	places := map[string]host.Location{}
-	for _, name := range strings.Fields(names) { // no node is started
-		places[name] = host.Location{Address: name + ".example:7000"}
+	for i, name := range strings.Fields(names) { // no node is started
+		places[name] = host.Location{Raft: at(7000 + i), API: at(8000 + i)}
 	}
 	conference, _, err := Found(sourceOf(t, names, "", "rome,bern"), filepath.Join(t.TempDir(), "talks"), places, false)
 	if err != nil {

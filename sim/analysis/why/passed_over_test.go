@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/why"
 )
 
@@ -21,7 +22,7 @@ script:
 		"":                   "Rome has a veto, but v2 was adopted without its vote.",
 		", silence: consent": "Silence counted as consent for Rome",
 	} {
-		details := explained(t, fmt.Sprintf(file, silence), why.Options{}).Details
+		details := explain(t, testPlayer{t, sim.Direct}, fmt.Sprintf(file, silence), why.Options{}).Details
 		wantInOrder(t, details, "was adopted on", want)
 		wantInOrder(t, details, "Rome vetoed truce v1.")
 	}

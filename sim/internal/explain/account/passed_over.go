@@ -17,6 +17,8 @@ type PassedOver struct {
 	Closed  terms.Closing
 	Caller  string    // set if a call closed the stage
 	Vetoed  *PastVeto // can be nil
+
+	ConsentedLater bool // explicitly, in the last stage that has passed
 }
 
 // passage is a stage that has passed.
@@ -65,11 +67,15 @@ func (b *Book) PassedOver(plan string) (all []PassedOver) {
 		if x.holders == nil {
 			continue
 		}
-		s := x.stage
+		s, last := x.stage, v.passages[len(v.passages)-1].stage
 		for _, a := range b.stage(plan, s, nil).Answers {
 			if slices.Contains(x.holders, a.Capital) {
 				a.Joined = v.joined[a.Capital] && a.Counts != terms.Consent
-				all = append(all, PassedOver{a, s.version, terms.Closing(s.end.Detail), s.caller, v.recalled[a.Capital]})
+				all = append(all, PassedOver{
+					Answer: a, Version: s.version, Closed: terms.Closing(s.end.Detail), Caller: s.caller,
+					Vetoed:         v.recalled[a.Capital],
+					ConsentedLater: consents(last.moves[a.Capital]) && slices.Contains(last.end.Tally.Consent, a.Capital),
+				})
 			}
 		}
 	}
