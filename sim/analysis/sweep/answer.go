@@ -85,7 +85,7 @@ func (a *answer) planBlocks(i int, rows []row) []chart.Block {
 		return []chart.Block{a.headline(id, t, chanceOf(t))}
 	case !a.fits(rows):
 		return append([]chart.Block{a.headline(id, t, "")}, a.overview(i, t)...)
-	case a.layout.hasChance:
+	case a.hasChance:
 		blocks := []chart.Block{a.sharesTable(id, rows)}
 		if t[terms.Adopted] < t.known() {
 			blocks = append(blocks, para(chart.Plain, "Other outcomes: %s of %s.", text.Join(t.others(), "and"), a.amount(t.known())))
@@ -93,6 +93,9 @@ func (a *answer) planBlocks(i int, rows []row) []chart.Block {
 		return blocks
 	}
 	headline := a.headline(id, t, "")
+	if a.hasUndrawnCases() {
+		headline = a.headline(id, t, ", but other cases were not drawn")
+	}
 	adopted := slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return r.ending.outcome != terms.Adopted })
 	if len(a.lists) == 0 && len(adopted) == 1 && adopted[0].low < adopted[0].high {
 		headline = para(chart.Bold, "%s is adopted with each %s that was tried from %s.",

@@ -46,7 +46,7 @@ func (a *answer) planNotes(p *PlanSummary) (n notes) {
 		n.add("Note", chart.Unsure, "In %s, %s was adopted but did not enter into force.", a.amount(p.NotInForce), p.ID)
 	}
 	switch {
-	case p.Time == nil || !a.layout.hasChance:
+	case p.Time == nil || !a.hasChance:
 	case about(p.Time.Least) == about(p.Time.Most):
 		n.add("Time", chart.Plain, "to agreement%s: %s", onPlan, about(p.Time.Most))
 	default:
@@ -68,6 +68,11 @@ func (a *answer) exampleAdvice(plan, key string) string {
 
 // notes returns the notes that are about no single plan.
 func (a *answer) notes() (n notes) {
+	isChanged := func(p PlanSummary) bool { return len(p.Changed) > 0 }
+	hasExample := func(p PlanSummary) bool { return p.hasExample() }
+	if slices.ContainsFunc(a.runs.Plans, isChanged) && !slices.ContainsFunc(a.runs.Plans, hasExample) {
+		n.add("Note", chart.Plain, "To save runs whose outcome faults changed, add --examples DIR.")
+	}
 	for _, o := range a.counted.Technical {
 		if failureWords[o.Outcome] != "" {
 			n.add("Nodes", chart.Bad, "%s in %s", failureWords[o.Outcome], a.part(o.Runs))
@@ -113,7 +118,10 @@ func (a *answer) seedNotes() (n notes) {
 		n.add("Seed", chart.Unsure, "%s", text.UpperFirst(warning))
 	case !a.seedVaries():
 		n.add("Seed", chart.Plain, "%d in every run; to vary elections and random times, add --vary seed", a.Base.Seed)
-	case !a.layout.hasChance:
+		if a.Seed != 1 && a.Seed != a.Base.Seed {
+			n.add("", chart.Plain, "--seed %d only chooses the inputs of the runs.", a.Seed)
+		}
+	case !a.hasChance:
 		n.add("Seed", chart.Plain, "has no effect, because these runs have no nodes and no random times")
 	}
 	return n

@@ -8,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/chart"
+	"github.com/parley-sim/parley/sim/report/text"
 )
 
 const (
@@ -78,15 +79,39 @@ func (a *answer) sharesTable(id string, rows []row) chart.Table {
 		x, unknown := shareOf(own[terms.Adopted], own.known()), withCommas(own[Unknown])
 		switch {
 		case len(own) == 0:
-			a.addRow(&t, listed, notDrawn)
+			a.addRow(&t, listed, "", notDrawn)
 		case x.Of == 0:
-			a.addRow(&t, listed, "unknown", "", "", "", unknown)
+			a.addRow(&t, listed, "", "unknown", "", "", unknown)
 		default:
 			bar := strings.Repeat("█", int(math.Round(x.Share*barColumns)))
 			a.addRow(&t, listed, bar, x.percent(), x.fraction(), x.interval(), unknown)
 		}
 	}
+	if widthOf(t) > chart.DefaultWidth {
+		t.Title = "How often " + id + " is adopted"
+		removeColumn(&t, len(a.lists)) // the bars
+	}
 	return t
+}
+
+func removeColumn(t *chart.Table, column int) {
+	t.Head, t.Right = slices.Delete(t.Head, column, column+1), slices.Delete(t.Right, column, column+1)
+	for i, row := range t.Rows {
+		t.Rows[i] = slices.Delete(row, column, column+1)
+	}
+}
+
+// widthOf returns how many columns of a terminal a table needs.
+func widthOf(t chart.Table) int {
+	width := 2 * (len(t.Head) - 1)
+	for i, heading := range t.Head {
+		widest := text.Columns(heading)
+		for _, row := range t.Rows {
+			widest = max(widest, text.Columns(row[i]))
+		}
+		width += widest
+	}
+	return width
 }
 
 // overview replaces a table that would be too long. It has the shares of the outcomes of the i-th plan,
@@ -96,11 +121,34 @@ func (a *answer) overview(i int, t tally) []chart.Block {
 		return nil
 	}
 	p := &a.counted.Plans[i]
-	blocks := []chart.Block{sharesChart("How it ended", sharesOf(t, outcomes[:], t.known()), a.layout.hasChance)}
+	blocks := []chart.Block{sharesChart("How it ended", sharesOf(t, outcomes[:], t.known()), a.hasChance)}
 	if t[terms.Adopted] == 0 || t[terms.Adopted] == t.known() {
 		return blocks
 	}
 	strongest := a.strongest(p)
+	return slices.Concat(blocks, a.inputCharts(i, strongest), a.notShown(strongest))
+}
+
+// notShown names the conditions that an overview leaves out, so that nobody concludes that they have no effect.
+func (a *answer) notShown(shown conditions) []chart.Block {
+	var names []string
+	for _, in := range a.all {
+		if in.count > 1 && !slices.Contains(shown, in) {
+			names = append(names, a.names[in])
+		}
+	}
+	if names == nil {
+		return nil
+	}
+	where := "To compare all inputs, add --verbose."
+	if a.isPage {
+		where = "The details below compare all inputs."
+	}
+	return []chart.Block{para(chart.Unsure, "Not shown: %s, which can matter just as much. %s", text.Join(names, "and"), where)}
+}
+
+// inputCharts shows how often the i-th plan was adopted, depending on one or two inputs.
+func (a *answer) inputCharts(i int, strongest conditions) (blocks []chart.Block) {
 	if len(strongest) == 2 {
 		down, across := strongest[0], strongest[1]
 		if len(across.labels) > len(down.labels) {
@@ -111,7 +159,7 @@ func (a *answer) overview(i int, t tally) []chart.Block {
 		}
 	}
 	for _, in := range strongest {
-		blocks = append(blocks, a.counted.classesChart(in.keys[0], p, a.layout.hasChance))
+		blocks = append(blocks, a.counted.classesChart(in.keys[0], &a.counted.Plans[i], a.hasChance))
 	}
 	return blocks
 }

@@ -21,22 +21,21 @@ const (
 
 // layout says which inputs the table of a sweep has.
 type layout struct {
-	all       conditions
-	hasChance bool
-	hasTable  bool       // false: there are too many cases
-	lists     conditions // each combination of their values has its own rows
-	axis      *input     // the range whose neighbouring values share a row, or nil
+	all      conditions
+	hasTable bool       // false: there are too many cases
+	lists    conditions // each combination of their values has its own rows
+	axis     *input     // the range whose neighbouring values share a row, or nil
 }
 
 func (w *Sweep) layout() layout {
-	l := layout{all: w.conditions(), hasChance: w.hasChance()}
+	l := layout{all: w.conditions()}
 	if l.all.cases() <= maxRows {
 		l.hasTable, l.lists = true, l.all
 		return l
 	}
 	longest := slices.MaxFunc(l.all, func(a, b *input) int { return cmp.Compare(a.count, b.count) })
 	others := slices.DeleteFunc(slices.Clone(l.all), func(in *input) bool { return in == longest })
-	if !l.hasChance && longest.isRange() && others.cases() <= maxRows {
+	if !w.hasChance && longest.isRange() && others.cases() <= maxRows {
 		l.hasTable, l.lists, l.axis = true, others, longest
 	}
 	return l
@@ -71,8 +70,8 @@ func (m *Sum) endingOf(r *Result, plan string) ending {
 	}
 	e.outcome, e.notInForce = p.Outcome, p.NotInForce
 	e.withoutFaults, e.change = p.WithoutFaults, account.Change(p.Change)
-	isStopped := p.Outcome == terms.Vetoed || p.Outcome == terms.Rejected
-	if isStopped && m.layout.hasTable && !m.layout.hasChance {
+	isStopped := p.Outcome == terms.Vetoed || p.Outcome == terms.Rejected && !p.Outvoted
+	if isStopped && m.layout.hasTable && !m.sweep.hasChance {
 		e.vetoedBy = m.sweep.vetoedBy(p)
 	}
 	return e

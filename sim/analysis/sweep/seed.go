@@ -11,8 +11,8 @@ import (
 
 func (w *Sweep) seedVaries() bool { return slices.ContainsFunc(w.inputs, (*input).isSeed) }
 
-// hasChance reports whether two runs of the same case can differ.
-func (w *Sweep) hasChance() bool {
+// runsCanDiffer reports whether two runs of the same case can differ.
+func (w *Sweep) runsCanDiffer() bool {
 	seedMatters := !w.Direct || len(w.seededParts()) > 0
 	return w.hasRandomFaults() || w.seedVaries() && seedMatters
 }

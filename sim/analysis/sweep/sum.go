@@ -55,7 +55,7 @@ const maxDistinct = 1_000_000
 // with the result of each run.
 func (w *Sweep) NewSum(s Shard) *Sum {
 	m := w.newSum(s)
-	if !m.layout.hasChance {
+	if !m.sweep.hasChance {
 		m.once = w.newSum(s)
 	}
 	return m
@@ -154,9 +154,8 @@ func (m *Sum) addOnce(r *Result) {
 		return
 	}
 	hash := hashOf(m.layout.all, r.Run)
-	if r.Technical == Unfinished { // a finished run of the same case must not hide this run
-		hash = policy.Mix(hash + golden)
-	}
+	// Equal runs can differ if a worker dies, and a successful run must not hide that.
+	hash = policy.Mix(hash + uint64(slices.Index(technicalOutcomes, r.Technical)))
 	switch {
 	case m.once.seen[hash]:
 	case len(m.once.seen) == maxDistinct:

@@ -55,6 +55,8 @@ type Sweep struct {
 	program *sim.Program        // the scenario, ready to be played without Raft
 	first   bool                // the sweep comes from a results file of format 1
 
+	hasChance bool // two runs of the same case can differ
+
 	// measuresFaults keeps the number of random faults in PlanSummary.Depends, so that the results of an
 	// earlier release give the JSON that they gave. The report leaves it out.
 	measuresFaults bool
@@ -104,6 +106,7 @@ func New(c Config, s *scenarios.Scenario) (*Sweep, error) {
 	if !slices.ContainsFunc(w.inputs, func(in *input) bool { return in.count != 1 }) {
 		return nil, fmt.Errorf("the inputs of all %d runs are the same, since --vary gives each input only one value (%s): list more values", w.Runs, strings.Join(w.Vary, ", "))
 	}
+	w.hasChance = w.runsCanDiffer()
 	var err error
 	w.program, err = sim.CompileBrief(s)
 	return w, err

@@ -40,6 +40,7 @@ Each --vary takes an input and a range (A..B) or a list of values (A,B):
   cuts=0.2/d for 1h..1d       random cuts of single links
   partitions=0.1/d for 1d     random network partitions into two sides
 
+A capital's inputs need a policy in the file; they don't move scripted votes.
 You can replace the capital with a group, or omit it, as in
 replies_in=6h..3d. Each capital with that setting then gets its own value.
 The same goes for the plan, as in window=1d,2d,5d.

@@ -53,12 +53,12 @@ func (d desk) failedInFile(name string) (runs []string) {
 // replayOf runs a sweep, checks its status and the runs that it names, and returns the command that it prints.
 func (d desk) replayOf(status int, args ...string) string {
 	d.t.Helper()
-	out, got := d.output(exec.Command("parley", append([]string{"sweep", d.width()}, args...)...))
+	out, got := d.output(exec.Command("parley", append([]string{"sweep", "--verbose", d.width()}, args...)...))
 	var named []string
 	for _, match := range failedRow.FindAllStringSubmatch(out, -1) {
 		named = append(named, match[1])
 	}
-	failed, commands := d.failedInFile("runs.jsonl"), harness.PrintedCommands(out)
+	failed, commands := d.failedInFile("runs.jsonl"), slices.Compact(harness.PrintedCommands(out))
 	if got != status || !slices.Equal(named, failed[:min(5, len(failed))]) || len(commands) != 1 {
 		d.t.Fatalf("sweep %q: want status %d, the first five of the runs %v, and one command; got status %d:\n%s",
 			args, status, failed, got, out)
