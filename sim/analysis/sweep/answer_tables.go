@@ -144,7 +144,7 @@ func (a *answer) notShown(shown conditions) []chart.Block {
 	if a.isPage {
 		where = "The details below compare all inputs."
 	}
-	return []chart.Block{para(chart.Unsure, "Not shown: %s, which can matter just as much. %s", text.Join(names, "and"), where)}
+	return []chart.Block{para(chart.Unsure, "Not shown: %s, which can matter too. %s", text.Join(names, "and"), where)}
 }
 
 // inputCharts shows how often the i-th plan was adopted, depending on one or two inputs.

@@ -30,13 +30,13 @@ type Sum struct {
 
 // planCounts counts the runs of one plan by their results.
 type planCounts struct {
-	outcomes map[terms.Outcome]int // number of runs by outcome
-	times    []terms.Duration      // for each run that adopted the plan: the time from the start to the adoption
-	changed  map[string]int        // how often faults changed the outcome, by the outcome with faults and the one without, such as "lapsed adopted"
-	blockers map[string]*Blocker   // by the id of the capital
-	together map[string]int        // number of runs by the sorted ids of all blockers, with spaces between them
-	tables   []contingencyTable    // for each input: the runs with a known outcome, by the class of the value and by the outcome
-	waiting  int                   // number of runs that adopted the plan, but in which it did not enter into force
+	outcomes map[terms.Outcome]int  // number of runs by outcome
+	times    map[terms.Duration]int // number of runs by the time from the start to the adoption
+	changed  map[string]int         // how often faults changed the outcome, by the outcome with faults and the one without, such as "lapsed adopted"
+	blockers map[string]*Blocker    // by the id of the capital
+	together map[string]int         // number of runs by the sorted ids of all blockers, with spaces between them
+	tables   []contingencyTable     // for each input: the runs with a known outcome, by the class of the value and by the outcome
+	waiting  int                    // number of runs that adopted the plan, but in which it did not enter into force
 	rows     rowCounts
 	verdicts verdicts // only if two or more conditions vary
 
@@ -67,7 +67,7 @@ func (w *Sweep) newSum(s Shard) *Sum {
 	for range w.Base.Plans {
 		m.plans = append(m.plans, planCounts{outcomes: map[terms.Outcome]int{}, changed: map[string]int{},
 			blockers: map[string]*Blocker{}, together: map[string]int{}, tables: make([]contingencyTable, len(w.inputs)),
-			rows: rowCounts{}, examples: map[string][]int{}})
+			rows: rowCounts{}, times: map[terms.Duration]int{}, examples: map[string][]int{}})
 	}
 	return m
 }
@@ -118,7 +118,7 @@ func (p *planCounts) add(run int, r *PlanResult, classes []int) {
 	p.outcomes[r.Outcome]++
 	p.refusedVetoes.add(r)
 	if r.Outcome == terms.Adopted {
-		p.times = append(p.times, *r.After)
+		p.times[*r.After]++
 	}
 	if r.NotInForce {
 		p.waiting++
@@ -164,4 +164,15 @@ func (m *Sum) addOnce(r *Result) {
 		m.once.seen[hash] = true
 		m.once.count(r)
 	}
+}
+
+// allTimes returns the time to agreement of each run that adopted the plan, in any order.
+func (p *planCounts) allTimes() []terms.Duration {
+	all := make([]terms.Duration, 0, p.outcomes[terms.Adopted])
+	for took, runs := range p.times {
+		for range runs {
+			all = append(all, took)
+		}
+	}
+	return all
 }
