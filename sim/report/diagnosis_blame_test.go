@@ -51,7 +51,7 @@ func TestNobodyIsBlamedWrongly(t *testing.T) {
 		{"silence", talks("", silence, "", lapsed),
 			[]string{"with the consent of North;", "Silence counted as consent: no vote from South has been recorded."}, []string{"because of a fault", "Because of"}},
 		{"an author is not silent", talks("", silence, "{at: 3h, amend: truce, set: {watch: none}, by: south}", lapsed),
-			[]string{"with the consent of South;", "Silence counted as consent for North: it had consented to version 1."}, nil},
+			[]string{"with the consent of South;", "Silence counted as consent for North; it had consented to version 1, but"}, nil},
 		{"an amendment undoes a consent", talks("", "", "{at: 3h, amend: truce, set: {watch: none}, by: south}", adopted),
 			[]string{"Consent from North was recorded for version 1, but not for version 2: South amended the plan on day 1, 03:00."}, []string{"has not consented"}},
 		{"a collapse before the time", talks("", "", signs+"{at: 1d, denounce: truce, by: north}", "{plan: truce, agreement: in-force, at: 9d}"),

@@ -7,11 +7,12 @@ import (
 
 // jsonPassedOver is the JSON of a veto holder without whose vote an adopted plan has passed a stage.
 type jsonPassedOver struct {
-	Capital string        `json:"capital"`
-	Stage   string        `json:"stage,omitempty"` // only if the procedure has several
-	Closed  terms.Closing `json:"closed"`
-	Caller  string        `json:"caller,omitempty"`
-	Vetoed  *jsonPastVeto `json:"vetoed,omitempty"`
+	Capital string          `json:"capital"`
+	Stage   string          `json:"stage,omitempty"` // only if the procedure has several
+	Closed  terms.Closing   `json:"closed"`
+	Caller  string          `json:"caller,omitempty"`
+	Away    account.Absence `json:"away,omitempty"`
+	Vetoed  *jsonPastVeto   `json:"vetoed,omitempty"`
 }
 
 type jsonPastVeto struct {
@@ -22,7 +23,7 @@ type jsonPastVeto struct {
 
 func (w Words) passedOverObjects(p *account.Plan) (all []jsonPassedOver) {
 	for _, x := range p.PassedOver {
-		o := jsonPassedOver{Capital: x.Answer.Capital, Closed: x.Closed, Caller: x.Caller}
+		o := jsonPassedOver{Capital: x.Answer.Capital, Closed: x.Closed, Caller: x.Caller, Away: x.Answer.Away}
 		o.Stage = only(w.hasSeveralStages(p.View), x.Answer.Stage)
 		if past := x.Vetoed; past != nil {
 			o.Vetoed = &jsonPastVeto{past.Plan, past.Version, list(past.Unchanged)}

@@ -202,6 +202,8 @@ func (w Words) silenceLines(p *account.Plan) (lines []Line) {
 			switch {
 			case w.omitted != nil && slices.ContainsFunc(g.who, hasRefused): // the record has that answer, and the caller tells it
 				line = counts + " for " + w.listAmid(g.who) + when
+			case g.why != "" && hadConsented(g.first): // after a colon, that consent would read as the cause
+				line = counts + " for " + w.listAmid(g.who) + when + "; " + g.why + ", but that does not count in this vote"
 			case g.why != "":
 				line = counts + " for " + w.listAmid(g.who) + when + ": " + g.why + w.sameArticles(p.View, g.first)
 			}
@@ -215,6 +217,14 @@ func (w Words) silenceLines(p *account.Plan) (lines []Line) {
 	isAwaited := func(a account.Answer) bool { return slices.Contains(awaited, a.Capital) }
 	add("Silence will count as consent", " at the deadline", " yet", w.byAttempt(p.Present().Answers, isAwaited))
 	return lines
+}
+
+// hadConsented reports whether a party's attempt is a consent to an earlier version, or in an earlier stage.
+func hadConsented(a account.Answer) bool {
+	if a.Attempt() == account.AttemptOtherStage {
+		return hasConsented(*a.Earlier)
+	}
+	return a.Attempt() == account.AttemptOtherText && a.Undone > 0
 }
 
 // sameArticles continues the clause about a no to an earlier version, if the present text is the same.

@@ -26,7 +26,7 @@ func (w Words) passedOverLines(p *account.Plan) []string {
 	missing := grouped(untold, holderOf, func(x account.PassedOver, who []string) string {
 		return w.missingVote(p.View, x, who) + w.failedAttempt(x, who) + w.laterConsent(x, who)
 	})
-	return each(append(w.pastVetoes(p.PassedOver), missing...), func(clause string) string { return clause + "." })
+	return each(append(w.pastVetoes(p.View, p.PassedOver), missing...), func(clause string) string { return clause + "." })
 }
 
 func holderOf(x account.PassedOver) string { return x.Answer.Capital }
@@ -48,12 +48,17 @@ func grouped[T any](all []T, capital func(T) string, clause func(x T, who []stri
 	return each(firsts, func(x T) string { return clause(x, groups[clause(x, nil)]) })
 }
 
-func (w Words) pastVetoes(all []account.PassedOver) []string {
+func (w Words) pastVetoes(v *terms.PlanView, all []account.PassedOver) []string {
 	var vetoes []account.PastVeto
 	for _, x := range all {
-		if x.Vetoed != nil {
-			vetoes = append(vetoes, *x.Vetoed)
+		if x.Vetoed == nil {
+			continue
 		}
+		past := *x.Vetoed
+		if past.Plan == v.ID && past.Version == v.Version { // a version is not compared with itself
+			past.Unchanged, past.IsWhole = nil, false
+		}
+		vetoes = append(vetoes, past)
 	}
 	return grouped(vetoes, vetoerOf, w.pastVeto)
 }
@@ -69,9 +74,11 @@ func (w Words) pastVeto(x account.PastVeto, who []string) string {
 // missingVote says how a stage has passed without some veto holders. It uses only what the record shows.
 func (w Words) missingVote(v *terms.PlanView, x account.PassedOver, who []string) string {
 	a, stage := x.Answer, ""
-	closed := fmt.Sprintf("v%d was adopted", x.Version)
+	followsOtherPlan := x.Vetoed != nil && x.Vetoed.Plan != v.ID
+	version := only(followsOtherPlan, w.Plan(v.ID)+" ") + fmt.Sprint("v", x.Version)
+	closed := version + " was adopted"
 	if w.hasSeveralStages(v) {
-		stage, closed = w.stage(v.Procedure, a.Stage), fmt.Sprintf("v%d passed that stage", x.Version)
+		stage, closed = w.stage(v.Procedure, a.Stage), version+" passed that stage"
 	}
 	if x.Caller != "" {
 		closed = w.nameAmid(x.Caller) + " closed the vote"
@@ -103,6 +110,7 @@ func (w Words) hasSeveralStages(v *terms.PlanView) bool {
 // failedAttempt continues [Words.missingVote] with what the capitals had tried.
 func (w Words) failedAttempt(x account.PassedOver, who []string) string {
 	a := x.Answer
+	a.Undone = 0             // a consent to other terms explains nothing
 	if w.book.IsForParty() { // the copy's own note says as much about faults as its reader may know
 		a.Fault = nil
 	}
@@ -158,12 +166,12 @@ func (t *teller) passedOverByCall(plan string, events []terms.Event) []string {
 	if i < 0 {
 		return nil
 	}
-	all := t.book.PassedOver(plan)
+	v, all := t.book.Outline(plan), t.book.PassedOver(plan)
 	if !t.book.IsDecided(plan) {
 		all = slices.DeleteFunc(all, func(x account.PassedOver) bool { return x.Answer.Stage != events[i].Stage })
 	}
 	missing := func(x account.PassedOver, who []string) string {
-		return t.missingVote(t.book.Outline(plan), x, who) + t.laterConsent(x, who)
+		return t.missingVote(v, x, who) + t.laterConsent(x, who)
 	}
-	return append(t.pastVetoes(all), grouped(all, holderOf, missing)...)
+	return append(t.pastVetoes(v, all), grouped(all, holderOf, missing)...)
 }

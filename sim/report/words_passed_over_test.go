@@ -16,6 +16,7 @@ const (
 	narrowZone  = "amend: truce, set: {zone: 5 km}, by: oslo; "
 	restoreZone = "amend: truce, set: {zone: 10 km}, by: oslo; "
 	bernAgrees  = "consent: truce, by: bern; "
+	zoneAlone   = "propose: pause, terms: {zone: 10 km}, by: oslo; "
 	copyTruce   = "propose: pause, terms: {zone: 10 km, notice: 2 days}, by: oslo; "
 )
 
@@ -39,17 +40,19 @@ func TestTheResultSaysHowAVetoHolderWasPassedOver(t *testing.T) {
 		"real change":   {vetoZone + narrowZone + bernAgrees, "Rome vetoed truce v1. " + without("v2") + "."},
 		"value is back": {vetoZone + narrowZone + restoreZone + bernAgrees, sameZone + without("v3") + "."},
 		"value is back after a compromise": {vetoZone + narrowZone + "consent: truce, by: rome;" + restoreZone + bernAgrees,
-			sameZone + without("v3") + "; it had consented to version 2."},
+			sameZone + without("v3") + "."},
 		"reworded": {"veto: truce, by: rome; amend: truce, set: {notice: 2 days}, by: oslo;" + bernAgrees,
 			"Rome vetoed truce v1, which had the same terms. " + without("v2") + "."},
-		"new name":   {vetoZone + copyTruce + "consent: pause, by: bern", sameZone + without("v1") + "."},
+		"new name": {vetoZone + copyTruce + "consent: pause, by: bern", sameZone + without("pause v1") + "."},
+		"value in another text": {vetoZone + narrowZone + "consent: truce, by: [rome, bern];" + zoneAlone + "consent: pause, by: bern",
+			sameZone + without("pause v1") + "."},
 		"later veto": {copyTruce + bernAgrees + "call: truce, by: oslo; veto: pause, by: rome", "Rome has a veto, but Oslo closed the vote without it."},
 		"own call":   {bernAgrees + "call: truce, by: rome", "Rome has a veto, but closed the vote without a vote of its own."},
 		"lifted":     {vetoZone + "lift: truce, by: rome;" + bernAgrees, without("v1") + "; it had lifted its veto."},
 		"left":       {"leave: true, by: rome;" + bernAgrees, "Rome has a veto, but had left the talks before v1 was adopted."},
 		"joined":     {bernAgrees + "at: day 9, consent: truce, by: rome", without("v1") + "; it joined the agreement later."},
 		"condition": {vetoZone + "consent: truce, if: {consented: riga}, by: rome;" + bernAgrees,
-			sameZone + "Rome has a veto, and consented only on a condition that was not met."},
+			"Rome vetoed truce v1. Rome has a veto, and consented only on a condition that was not met."},
 		"harmless fault": {bernAgrees + "at: day 2, crash: rome, for: 9d; at: day 3, abstain: truce, by: rome",
 			without("v1") + "; the crash of Rome's node kept its abstention from counting."},
 		"consent":        {vetoZone + narrowZone + bernAgrees + "consent: truce, by: rome", ""},
@@ -101,6 +104,14 @@ func TestAHolderThatWasPassedOverCanConsentInALaterStage(t *testing.T) {
 	}
 }
 
+func TestAnEarlierConsentIsNotWhySilenceCounted(t *testing.T) {
+	run := playTruce(t, romeHasVeto+", silence: consent", vetoZone+narrowZone+"consent: truce, by: rome;"+restoreZone)
+	const want = "for Rome; it had consented to version 2, but that does not count in this vote."
+	if got := labelled(text(t, run, wideRows), "Why"); !strings.Contains(got, want) {
+		t.Errorf("%q is missing in %q", want, got)
+	}
+}
+
 // typedAfter replays a run without its deadlines under an open agenda, as on a cluster, and adds some moves.
 func typedAfter(run *report.Run, moves ...terms.Move) (*terms.State, []terms.Entry) {
 	var played []terms.Move
@@ -130,6 +141,13 @@ func TestAnExpelledHolderWasPassedOver(t *testing.T) {
 	}
 	moves = append(moves, terms.Move{Verb: terms.VerbCall, Capital: "oslo", Plan: "truce", Version: 1})
 	state, record := typedAfter(playTruce(t, romeHasVeto, vetoZone+bernAgrees), moves...)
+	words := report.WordsOf(state.Charter())
+	for i := range record {
+		words.Take(&record[i])
+	}
+	if data, err := json.Marshal(words.PlanJSON(&state.Plans()[0])); !strings.Contains(string(data), `"away":"expelled"`) {
+		t.Errorf("the JSON omits the expulsion: %s, %v", data, err)
+	}
 	got := report.WordsForCommands(state.Charter()).Answer("RECORDED:", record, wideRows)
 	for _, want := range []string{"Rome vetoed truce v1", "Rome had a veto, but had been expelled before Oslo closed the vote"} {
 		if !strings.Contains(got, want) {
@@ -148,6 +166,8 @@ func TestAnAnswerSaysHowAMoveAvoidsAVeto(t *testing.T) {
 	}{
 		"value is back":     {romeHasVeto, vetoZone + narrowZone + restoreZone, nil, again, "REFUSED"},
 		"new name":          {romeHasVeto, vetoZone + copyTruce, nil, again, "REFUSED"},
+		"cited value":       {romeHasVeto, vetoZone + zoneAlone, nil, again, "REFUSED"},
+		"uncited value":     {romeHasVeto, "veto: truce, citing: notice, by: rome;" + zoneAlone, nil, "pause", "vetoed"},
 		"consent is needed": {"rule: unanimous", vetoZone + narrowZone + restoreZone, nil, "the same zone", "must veto"},
 		"real change":       {romeHasVeto, vetoZone + narrowZone, nil, "cleared", "same"},
 		"veto stands":       {romeHasVeto, vetoZone + "amend: truce, set: {notice: 1 day}, by: oslo", nil, "stands", "same"},

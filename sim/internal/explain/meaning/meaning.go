@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/node/textfile"
 	"github.com/parley-sim/parley/scenarios"
 )
 
@@ -62,11 +63,11 @@ func (k Keys) Of(v terms.Value) string {
 		return string(v.Kind) + ":" + v.String()
 	}
 	if k[v.Choice] == "" {
-		m := Read(strings.ToLower(v.Choice))
+		m := Read(strings.ToLower(textfile.Plain(v.Choice)))
 		if flag, err := scenarios.ReadFlag(v.Choice); err == nil && m.amount == "" {
 			m.rest = strconv.FormatBool(flag)
 		}
-		k[v.Choice] = m.amount + "|" + scenarios.ValueKey(m.rest)
+		k[v.Choice] = m.amount + "|" + textfile.Fold(m.rest)
 	}
 	return k[v.Choice]
 }

@@ -1,13 +1,14 @@
-package meaning
+package account_test
 
 import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/explain/meaning"
 )
 
 func TestOnlySpellingsOfOneValueShareAKey(t *testing.T) {
-	keys, owners := Keys{}, map[string]string{}
+	keys, owners := meaning.Keys{}, map[string]string{}
 	for _, spellings := range [][]string{
 		{"10 km", "10km", "10 KM"}, {"10 miles"}, {"100 km"}, {"500 m", "500m", "500 M"}, {"500 minutes"},
 		{"48 hours", "2 days", "2 Days", "48h"}, {"48 hours notice", "2 days notice"},
