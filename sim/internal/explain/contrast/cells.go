@@ -120,7 +120,23 @@ func (x *comparison) hindranceOf(p *pair, side int) Remark {
 	return NoRemark
 }
 
+// hasTwoTriggers reports whether different moves set off a step in the two runs, as when it waits for an adoption.
+func (x *comparison) hasTwoTriggers(p *pair) bool {
+	if p.moves[Base] == nil || p.moves[Changed] == nil {
+		return false
+	}
+	a, b := x.runs[Base].triggers[p.moves[Base].step], x.runs[Changed].triggers[p.moves[Changed].step]
+	if a == nil || b == nil { // a deadline can set it off, too
+		return a != b
+	}
+	return a.pair != b.pair
+}
+
+// triggerOf returns nil unless one move explains the times of a pair in both runs.
 func (x *comparison) triggerOf(p *pair) *Trigger {
+	if x.hasTwoTriggers(p) {
+		return nil
+	}
 	for side, m := range p.moves {
 		if m == nil {
 			continue

@@ -144,3 +144,18 @@ func TestComparisons(t *testing.T) {
 		})
 	}
 }
+
+func TestATriggerOfOnlyOneRunIsNotNamed(t *testing.T) {
+	base := river + `  - {when: {plan: truce, is: adopted}, after: 1d, propose: aid, by: [isle, north]}
+  - {at: day 10, consent: aid, by: south}
+`
+	late := base + "  - {at: 12h, crash: north, for: 4d}\n"
+	r := play(t, late)
+	var out strings.Builder
+	if err := report.Text(&out, &report.Run{Scenario: r.Scenario, Report: r}, text.Options{Width: 200}); err != nil {
+		t.Fatal(err)
+	}
+	if got := out.String(); !strings.Contains(got, "Isle's proposal") || strings.Contains(got, "scripted for") {
+		t.Errorf("want the proposal's row without a trigger:\n%s", got)
+	}
+}
