@@ -51,6 +51,7 @@ func (s *Summary) answer(isPage bool) []chart.Section {
 	var notes []chart.Block
 	for i, p := range s.Plans {
 		rows := s.sum.plans[i].rows.joined()
+		omitCommonVersion(rows)
 		varies := slices.ContainsFunc(rows, func(r row) bool { return r.ending != rows[0].ending })
 		if len(s.Plans) > 1 && len(rows) > 0 && !varies {
 			constant = append(constant, p.ID+" is "+rows[0].ending.String())

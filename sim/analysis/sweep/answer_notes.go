@@ -42,6 +42,9 @@ func (a *answer) planNotes(p *PlanSummary) (n notes) {
 	if p.RefusedVetoes != nil {
 		n.add("Note", chart.Unsure, "%s", p.RefusedVetoes.warning(a.amount(p.RefusedVetoes.Runs), onPlan))
 	}
+	if p.EarlyVotes > 0 {
+		n.add("Note", chart.Unsure, "%s", earlyVotesWarning(a.amount(p.EarlyVotes), onPlan))
+	}
 	if p.NotInForce > 0 {
 		n.add("Note", chart.Unsure, "In %s, %s was adopted but did not enter into force.", a.amount(p.NotInForce), p.ID)
 	}

@@ -128,3 +128,17 @@ func TestAnInputOfAPolicySaysWhatTheFileLacks(t *testing.T) {
 		}
 	}
 }
+
+func TestVotesBeforeTheProposalAreMentioned(t *testing.T) {
+	file := slowSouth + `  - {when: {plan: truce, is: adopted}, propose: aid, terms: {route: river}, by: south}
+  - {at: day 3, consent: aid, by: north}
+`
+	s := summaryOf(t, file, nil, "south.replies_in=1d,3d")
+	wantParts(t, textOf(t, s.Answer()), "3d LAPSED", "In 1 case, scripted votes on aid came before the proposal")
+}
+
+func TestDifferentAdoptedVersionsAreShown(t *testing.T) {
+	s := summaryOf(t, slowSouth+"  - {at: day 3, amend: truce, set: {line: ridge}, by: north}\n", nil,
+		"south.replies_in=1d,60h", "window=9d")
+	wantParts(t, textOf(t, s.Answer()), "ADOPTED as v1", "ADOPTED as v2")
+}

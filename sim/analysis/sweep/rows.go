@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -45,6 +46,7 @@ func (w *Sweep) layout() layout {
 type ending struct {
 	outcome       terms.Outcome
 	vetoedBy      string // names
+	version       int    // the adopted version, if each case has a row; otherwise 0
 	notInForce    bool
 	withoutFaults terms.Outcome
 	change        account.Change
@@ -71,10 +73,30 @@ func (m *Sum) endingOf(r *Result, plan string) ending {
 	e.outcome, e.notInForce = p.Outcome, p.NotInForce
 	e.withoutFaults, e.change = p.WithoutFaults, account.Change(p.Change)
 	isStopped := p.Outcome == terms.Vetoed || p.Outcome == terms.Rejected && !p.Outvoted
-	if isStopped && m.layout.hasTable && !m.sweep.hasChance {
+	listsOutcomes := m.layout.hasTable && !m.sweep.hasChance
+	if isStopped && listsOutcomes {
 		e.vetoedBy = m.sweep.vetoedBy(p)
 	}
+	if p.Outcome == terms.Adopted && listsOutcomes && m.layout.axis == nil {
+		e.version = p.Version
+	}
 	return e
+}
+
+// omitCommonVersion leaves the adopted versions in the rows only if they differ.
+func omitCommonVersion(rows []row) {
+	versions := map[int]bool{}
+	for _, r := range rows {
+		if r.ending.version > 0 {
+			versions[r.ending.version] = true
+		}
+	}
+	if len(versions) > 1 {
+		return
+	}
+	for i := range rows {
+		rows[i].ending.version = 0
+	}
 }
 
 func (w *Sweep) vetoedBy(p *PlanResult) string {
@@ -95,6 +117,9 @@ func outcomeWords[T ~string](outcome T) string { return strings.ReplaceAll(strin
 // String writes "REJECTED: VETOED by Moscow", or "LAPSED (adopted without faults)".
 func (e ending) String() string {
 	words := strings.ToUpper(outcomeWords(e.outcome))
+	if e.version > 0 {
+		words += fmt.Sprintf(" as v%d", e.version)
+	}
 	switch {
 	case e.notInForce:
 		words += ", but not in force"

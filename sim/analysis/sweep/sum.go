@@ -45,6 +45,7 @@ type planCounts struct {
 	eitherWay int // runs in which faults changed only how it fails
 
 	refusedVetoes RefusedVetoes
+	earlyVotes    int // runs with PlanResult.EarlyVotes
 }
 
 // maxDistinct limits how many different combinations of inputs are counted, since each one that is
@@ -119,6 +120,9 @@ func (p *planCounts) add(run int, r *PlanResult, classes []int) {
 	p.refusedVetoes.add(r)
 	if r.Outcome == terms.Adopted {
 		p.times[*r.After]++
+	}
+	if r.EarlyVotes {
+		p.earlyVotes++
 	}
 	if r.NotInForce {
 		p.waiting++

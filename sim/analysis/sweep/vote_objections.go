@@ -96,8 +96,8 @@ func (l *LostVetoes) notes(s *scenarios.Scenario) []string {
 		}
 	}
 	if places != nil {
-		notes = append(notes, "In such runs, steps that run under the file's own vote never ran: "+
-			text.Join(places, "and")+`. An objection does not match "recorded: veto".`)
+		notes = append(notes, "Some steps then never ran, although they run under the file's own rule and veto ("+
+			text.Join(places, "and")+`). An objection does not match "recorded: veto".`)
 	}
 	return notes
 }
