@@ -58,8 +58,11 @@ type controlPage struct {
 }
 
 // openControls returns a page on which swap is in force, and truce has just been proposed.
-func openControls(t *testing.T) *controlPage {
-	run := play(t, "talks.yaml", []byte(panelTalks))
+func openControls(t *testing.T) *controlPage { return openControlsOf(t, panelTalks) }
+
+// openControlsOf returns the page of a scenario, up to the proposal of truce.
+func openControlsOf(t *testing.T, scenario string) *controlPage {
+	run := play(t, "talks.yaml", []byte(scenario))
 	p := &controlPage{live: NewLive(&run.Scenario.Charter), later: run.Report.Record, commands: make(chan panelCommand, 10)}
 	for range 1 + slices.IndexFunc(p.later, func(e terms.Entry) bool { return e.Move.Plan == "truce" }) {
 		p.addMove()

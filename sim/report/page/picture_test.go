@@ -76,11 +76,20 @@ func negotiate(t *testing.T, parley string) *browser.Tab {
 		fill("with the value", term[1])
 		click("Add")
 	}
-	click("Propose as Isle", "South", "Veto…", "monitors", "Veto as South", "North", "Crash", "Isle", "Amend…")
+	click("Propose as Isle", "South", "Veto…", "monitors")
+	awaitNextSecond(p)
+	click("Veto as South", "North")
+	awaitNextSecond(p)
+	click("Crash", "Isle", "Amend…")
 	fill("term monitors", "observers")
 	p.Await(`document.querySelector(".trouble").innerText === "North's node is down."`)
 	p.Await(`document.querySelector(".machine-state").innerText.includes("is the Raft leader")`)
 	return p
+}
+
+// awaitNextSecond gives the next command its own place on the timeline, whose axis has whole seconds.
+func awaitNextSecond(p *browser.Tab) {
+	p.Await(fmt.Sprintf("Date.now() > %d", time.Now().Add(time.Second).UnixMilli()))
 }
 
 // startPage runs a command of parley until the end of the test, and returns the first address that it prints.

@@ -183,7 +183,9 @@ export class Drawing {
     const box = { left: frame.left, right, top: frame.lanesTop, bottom: frame.lanesTop + 3 };
     this.shapes.push(s("rect.unobserved", rectOf(box)));
     const texts = ["Raft leader not observed", "not observed"];
-    this.label(RANK.usual - 1, "faint", within(box, frame.lanesTop + UNOBSERVED - 1, texts, false)); // it is about all nodes
+    const y = frame.lanesTop + UNOBSERVED - 1; // above the rows, because the label is about all nodes
+    const beside = { text: "← not observed", x: right + MARK, y }; // if the line is too short
+    this.label(RANK.usual - 1, "faint", [...within(box, y, texts, false), beside]);
   }
 
   /** @param {Lane} lane */

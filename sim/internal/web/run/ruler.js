@@ -18,7 +18,7 @@ const IDLE_DAY = 100; // px that a day needs to be named although nothing happen
  * @param {number[]} decisions the times whose labels must not give way to others
  */
 export function rulerOf(frame, run, decisions) {
-  const { knots } = frame.scale;
+  const { knots, opening } = frame.scale;
   const [first, last] = [knots[0].at, knots[knots.length - 1].at];
   const isShort = last - first < DAY;
   const shortUnit = run.seconds ? 1 : 60;
@@ -30,7 +30,9 @@ export function rulerOf(frame, run, decisions) {
   const ticks = times.map((at, i) => {
     const beginsYear = run.dating > 0 && i > 0 && yearOf(at, run) !== yearOf(times[i - 1], run);
     const beginsDay = i === 0 || midnight(at, run) !== midnight(times[i - 1], run);
-    return { at, beginsDay, rank: [i === 0, beginsYear, decided.has(unitOf(at)), i === times.length - 1, true].indexOf(true) };
+    const isOpeningDay = beginsDay && midnight(at, run) === midnight(opening, run);
+    const rank = [isOpeningDay, beginsYear, decided.has(unitOf(at)), i === times.length - 1, true].indexOf(true);
+    return { at, beginsDay, rank };
   });
   if (!isShort) ticks.push(...idleDays(frame, times, run).map((at) => ({ at, beginsDay: true, rank: 5 })));
 

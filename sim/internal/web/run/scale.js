@@ -11,6 +11,7 @@ import { deadlinesOf, marksOf } from "./layout.js";
 const SHORTEST = 0.45;
 const LONGEST = 2.5;
 const TAIL = 0.1; // the share of the axis that shows the state at the end
+const LEAD_IN = 0.09; // the largest share of a cluster's axis for the time before the first move
 
 export class Scale {
   /**
@@ -32,7 +33,10 @@ export class Scale {
     const weights = gaps.slice(1).map((gap, i) => Math.min(Math.max(gap / usual, SHORTEST * (crowds.get(times[i]) ?? 1)), LONGEST));
     const width = sum(weights);
     weights.push(((width || 1) * TAIL) / (1 - TAIL));
-    const widths = shareOut(room, weights, leastWidths(times, weights, wants, room));
+    const least = leastWidths(times, weights, wants, room);
+    const leadIn = leadInOf(run, times);
+    const widths = shareWithLeadIn(room, weights, least, leadIn);
+    this.opening = times[leadIn]; // the time of a cluster's first move, or else the start
     const whole = sum(widths);
     let x = 0;
     /** @type {Knot[]} */
@@ -73,6 +77,37 @@ function leastWidths(times, weights, wants, room) {
     for (let i = from; i < to; i++) least[i] += lack * weights[i];
   }
   return least;
+}
+
+/**
+ * leadInOf counts the times before a cluster's first move. It returns 0 for a scenario's run, and without a move.
+ * @param {import("./types.js").Run} run
+ * @param {number[]} times
+ */
+function leadInOf(run, times) {
+  /** @type {import("./types.js").Mark[]} */
+  const marks = run.course.marks;
+  const moves = marks.filter(({ kind }) => kind !== "fault");
+  if (!run.live || moves.length === 0) return 0;
+  const first = moves.reduce((earliest, { at }) => Math.min(earliest, at), Infinity);
+  return countUpTo(times, first) - 1;
+}
+
+/**
+ * shareWithLeadIn is like shareOut, but the first parts together get at most the share LEAD_IN.
+ * @param {number} room
+ * @param {number[]} weights
+ * @param {number[]} least
+ * @param {number} count how many parts come before the first move
+ */
+function shareWithLeadIn(room, weights, least, count) {
+  const widths = shareOut(room, weights, least);
+  const leadIn = widths.slice(0, count);
+  if (sum(leadIn) <= LEAD_IN * sum(widths)) return widths;
+  const rest = shareOut(room * (1 - LEAD_IN), weights.slice(count), least.slice(count));
+  const allowed = (sum(rest) * LEAD_IN) / (1 - LEAD_IN); // the least widths can exceed the room
+  const factor = allowed / sum(leadIn);
+  return [...leadIn.map((width) => width * factor), ...rest];
 }
 
 /**

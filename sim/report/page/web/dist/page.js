@@ -5356,6 +5356,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   var SHORTEST = 0.45;
   var LONGEST = 2.5;
   var TAIL = 0.1;
+  var LEAD_IN = 0.09;
   var Scale = class {
     /**
      * @param {import("./types.js").Run} run
@@ -5375,7 +5376,10 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const weights = gaps.slice(1).map((gap, i) => Math.min(Math.max(gap / usual, SHORTEST * (crowds.get(times[i]) ?? 1)), LONGEST));
       const width = sum(weights);
       weights.push((width || 1) * TAIL / (1 - TAIL));
-      const widths2 = shareOut(room, weights, leastWidths(times, weights, wants, room));
+      const least = leastWidths(times, weights, wants, room);
+      const leadIn = leadInOf(run, times);
+      const widths2 = shareWithLeadIn(room, weights, least, leadIn);
+      this.opening = times[leadIn];
       const whole = sum(widths2);
       let x = 0;
       this.knots = times.map((at3, i) => ({ at: at3, x: (x += widths2[i - 1] ?? 0) / whole }));
@@ -5403,6 +5407,22 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       for (let i = from; i < to2; i++) least[i] += lack * weights[i];
     }
     return least;
+  }
+  function leadInOf(run, times) {
+    const marks = run.course.marks;
+    const moves = marks.filter(({ kind }) => kind !== "fault");
+    if (!run.live || moves.length === 0) return 0;
+    const first = moves.reduce((earliest, { at: at3 }) => Math.min(earliest, at3), Infinity);
+    return countUpTo(times, first) - 1;
+  }
+  function shareWithLeadIn(room, weights, least, count2) {
+    const widths2 = shareOut(room, weights, least);
+    const leadIn = widths2.slice(0, count2);
+    if (sum(leadIn) <= LEAD_IN * sum(widths2)) return widths2;
+    const rest = shareOut(room * (1 - LEAD_IN), weights.slice(count2), least.slice(count2));
+    const allowed = sum(rest) * LEAD_IN / (1 - LEAD_IN);
+    const factor = allowed / sum(leadIn);
+    return [...leadIn.map((width) => width * factor), ...rest];
   }
   function shareOut(room, weights, least) {
     const widthsAt = (unit) => weights.map((weight, i) => Math.max(weight * unit, least[i]));
@@ -5913,7 +5933,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   var GAP2 = 4;
   var IDLE_DAY = 100;
   function rulerOf(frame, run, decisions) {
-    const { knots } = frame.scale;
+    const { knots, opening } = frame.scale;
     const [first, last] = [knots[0].at, knots[knots.length - 1].at];
     const isShort = last - first < DAY;
     const shortUnit = run.seconds ? 1 : 60;
@@ -5924,7 +5944,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     const ticks = times.map((at3, i) => {
       const beginsYear = run.dating > 0 && i > 0 && yearOf(at3, run) !== yearOf(times[i - 1], run);
       const beginsDay = i === 0 || midnight(at3, run) !== midnight(times[i - 1], run);
-      return { at: at3, beginsDay, rank: [i === 0, beginsYear, decided.has(unitOf(at3)), i === times.length - 1, true].indexOf(true) };
+      const isOpeningDay = beginsDay && midnight(at3, run) === midnight(opening, run);
+      const rank2 = [isOpeningDay, beginsYear, decided.has(unitOf(at3)), i === times.length - 1, true].indexOf(true);
+      return { at: at3, beginsDay, rank: rank2 };
     });
     if (!isShort) ticks.push(...idleDays(frame, times, run).map((at3) => ({ at: at3, beginsDay: true, rank: 5 })));
     const written = new Map(yearOf(first, run) === yearOf(last, run) ? [[yearOf(first, run), first]] : []);
@@ -6254,7 +6276,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const box = { left: frame.left, right, top: frame.lanesTop, bottom: frame.lanesTop + 3 };
       this.shapes.push(s("rect.unobserved", rectOf(box)));
       const texts = ["Raft leader not observed", "not observed"];
-      this.label(RANK.usual - 1, "faint", within(box, frame.lanesTop + UNOBSERVED2 - 1, texts, false));
+      const y = frame.lanesTop + UNOBSERVED2 - 1;
+      const beside = { text: "← not observed", x: right + MARK, y };
+      this.label(RANK.usual - 1, "faint", [...within(box, y, texts, false), beside]);
     }
     /** @param {Lane} lane */
     drawLane(lane) {
