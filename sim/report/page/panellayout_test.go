@@ -88,7 +88,7 @@ func TestTheTermsOfThreePlansAreNotClipped(t *testing.T) {
 func TestTheRulerNamesTheDayOfTheFirstMove(t *testing.T) {
 	p := openControlsOf(t, "start: 2030-03-01T23:00:00Z\n"+fmt.Sprintf(lateTalks, 24))
 	p.Await(`document.querySelector(".timeline .move") !== null`)
-	labels := browser.Eval[string](p.Tab, `document.querySelector(".plot").textContent`)
+	labels := browser.Eval[string](p.Tab, "String("+textsOf(".plot text.faint")+")")
 	if !strings.Contains(labels, "2 March") {
 		t.Errorf("the timeline says %q, want 2 March", labels)
 	}
