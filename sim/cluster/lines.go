@@ -30,6 +30,9 @@ func requests(old, now network.Faults) []api.Fault {
 		return []api.Fault{{Do: api.FaultHeal}}
 	}
 	var list []api.Fault
+	if old.Cut && !now.Cut { // only healing ends a cut, and it ends the other faults too
+		list, old = []api.Fault{{Do: api.FaultHeal}}, network.Faults{}
+	}
 	add := func(needed bool, f api.Fault) {
 		if needed {
 			list = append(list, f)
