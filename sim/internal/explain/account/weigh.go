@@ -136,9 +136,11 @@ func (d *difference) fateWithout(lost []loss) *terms.PlanView {
 
 // StateWithout applies a record again, without some entries, and lets time pass until end.
 func StateWithout(charter *terms.Charter, record []terms.Entry, omits func(*terms.Entry) bool, end terms.Instant) *terms.State {
-	state := terms.New(terms.Options{NoHashes: true, NoReasonTexts: true})
+	acceptAll := func(*terms.Submission, []byte) bool { return true } // a new number breaks a cluster's signature
+	state := terms.New(terms.Options{NoHashes: true, NoReasonTexts: true, Verify: acceptAll})
 	apply := func(m terms.Move) {
 		if m.Capital != "" {
+			m.History = state.History()
 			m.Number = state.LastNumber(m.Capital) + 1
 		}
 		state.Apply(&m)
