@@ -51,6 +51,12 @@ func (en *env) progressed() {
 	}
 }
 
+// ownPlans returns the proposed plans, without those that a live cluster had before the run.
+func (en *env) ownPlans() []terms.PlanView {
+	isEarlier := func(v terms.PlanView) bool { return en.report.Live != nil && en.scenario.Plan(v.ID) == nil }
+	return slices.DeleteFunc(en.state.Plans(), isEarlier)
+}
+
 // progressOf returns how far a plan has come in the record.
 func (en *env) progressOf(plan string) hold.Progress {
 	v := en.state.Outline(plan)

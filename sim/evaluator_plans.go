@@ -241,7 +241,7 @@ func (r judge) consentsTo(plan string, facts *FindingFacts) string {
 // testedTexts says what a term is in the plan that a test names or, if it names none, in the adopted plans.
 func (r judge) testedTexts(c *terms.Condition, facts *FindingFacts) string {
 	var found []string
-	for _, p := range r.state.Plans() {
+	for _, p := range r.ownPlans() {
 		if p.ID != c.To && (c.To != "" || p.Outcome != terms.Adopted) {
 			continue
 		}

@@ -69,6 +69,13 @@ func nodeNotes(run *Run) (lines []Line) {
 	if r.On == string(sim.Cluster) && slices.ContainsFunc(r.Timeline, isTimeout) {
 		say("On real processes, a timeout is played as a leadership transfer, which first brings the node up to date.")
 	}
+	if r.Live != nil {
+		say("Not checked, because the nodes of %s keep their disks locked: %s.",
+			text.OneLine(r.Live.Directory), text.Join(r.Live.OmittedChecks, "and"))
+		for _, sentence := range r.Live.Differences {
+			say("%s", text.OneLine(sentence))
+		}
+	}
 	if r.Unseeded {
 		say("Raft could not be seeded, so elections may differ between replays. To fix this, set GODEBUG=randseednop=0.")
 	}

@@ -46,7 +46,7 @@ func warnOfUnplayedScript(e *console.Env, path string) {
 		return
 	}
 	if _, own, _ := host.Scenario(folder); own == filepath.Clean(path) {
-		e.PrintErr("warning: the cluster did not run the script in %s. "+
+		e.PrintErr(`warning: "parley up" did not run the script in %s. `+
 			"To save the cluster's actual moves as a scenario, run: %s",
 			path, console.KeepCommand("--data", folder))
 	}

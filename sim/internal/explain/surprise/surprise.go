@@ -226,7 +226,8 @@ func (f *finder) checkRan(i int) {
 // checkOpen looks at a plan at the end of the run. Without a quorum, nothing would end its vote.
 func (f *finder) checkOpen(v *terms.PlanView) {
 	p := f.plan(v.ID)
-	if v.Outcome != terms.Open || len(p.votes) == 0 || f.report.NoQuorum {
+	goesOnByHand := f.report.Live != nil && f.report.Live.OpenEnded
+	if v.Outcome != terms.Open || len(p.votes) == 0 || f.report.NoQuorum || goesOnByHand {
 		return
 	}
 	x := f.about(v.ID, p.latest())

@@ -1,0 +1,67 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+)
+
+// noteFunc keeps either a fault or a lost move, with the length of the record and the nodes that are out.
+type noteFunc = func(f *scenarios.Fault, lost *terms.Move, length int, down, noQuorum []string)
+
+// noting is how far an attached world has passed on the faults and the lost moves of its run.
+type noting struct {
+	note    noteFunc
+	read    int        // items of the timeline
+	waiting []sim.Item // of moves that are not noted yet, because the script still holds them
+}
+
+// Note passes on what is new in a report, as if each fault and each failed move had been typed.
+func (w *attached) Note(r *sim.Report, down, noQuorum []string) {
+	for _, it := range r.Timeline[w.read:] {
+		if it.Kind == sim.ItemWaiting {
+			w.waiting = append(w.waiting, it)
+		}
+		for _, f := range w.asTyped(&it) {
+			w.note(f, nil, len(r.Record), down, noQuorum)
+		}
+	}
+	w.read = len(r.Timeline)
+	if w.hasEnded() { // then moves fail without any fault
+		return
+	}
+	var held []sim.Item
+	for _, it := range w.waiting {
+		if it.Move.Unreleased {
+			held = append(held, it)
+		} else if !it.Move.Fate.HasEnded() {
+			m := it.Move.Move
+			if it.Sent {
+				m.Number = w.own.lastNumber(&m)
+			}
+			w.note(nil, &m, len(r.Record), down, noQuorum)
+		}
+	}
+	w.waiting = held
+}
+
+// asTyped returns the fault commands that would have had the effect of an item.
+func (w *attached) asTyped(it *sim.Item) []*scenarios.Fault {
+	if it.Kind != sim.ItemFault || it.Failed != "" {
+		return nil
+	}
+	breaksNothing := []scenarios.FaultKind{scenarios.FaultChair, scenarios.FaultTimeout, scenarios.FaultRelease}
+	if slices.Contains(breaksNothing, it.Fault.Kind) {
+		return nil
+	}
+	all := []*scenarios.Fault{it.Fault}
+	for _, l := range it.Fault.Links {
+		delay := w.lines[line{l.From, l.To}].Slow
+		if it.StillFaulty && delay > 0 { // a typed heal would have ended the delay too
+			all = append(all, &scenarios.Fault{Kind: scenarios.FaultSlow, Links: []scenarios.Link{l}, By: delay})
+		}
+	}
+	return all
+}
