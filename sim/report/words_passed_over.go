@@ -141,9 +141,9 @@ func (t *teller) vetoRemarks(m *terms.Move, events []terms.Event) (all []rows.Ef
 		remarks = t.passedOverByCall(m.Plan, events)
 	case makesText(m):
 		remarks = grouped(t.book.EvadedVetoes(m.Plan), vetoerOf, func(x account.PastVeto, who []string) string {
-			_, isNeeded := t.book.VetoPower(m.Plan, x.Capital)
+			mayVeto, isNeeded := t.book.VetoPower(m.Plan, x.Capital)
 			they, _ := t.pronouns(who)
-			return t.pastVeto(x, who) + only(!isNeeded, "; to block this version, "+they+" must veto again")
+			return t.pastVeto(x, who) + only(mayVeto && !isNeeded, "; to block this version, "+they+" must veto again")
 		})
 	case len(uncited) > 0:
 		are := " is"

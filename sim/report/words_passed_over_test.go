@@ -189,3 +189,11 @@ func TestAnAnswerSaysHowAMoveAvoidsAVeto(t *testing.T) {
 		})
 	}
 }
+
+func TestAValueThatReturnsInAStageWithoutItsVetoerIsPointedOut(t *testing.T) {
+	const stages = "on_amendment: stay, stages: [{members: [oslo, rome], rule: unanimous}, {members: [oslo, bern], rule: unanimous}]"
+	out := text(t, playTruce(t, stages, vetoZone+narrowZone+"consent: truce, by: rome;"+restoreZone+bernAgrees), wideRows)
+	if !strings.Contains(out, "→ Rome vetoed truce v1, which had the same zone\n") {
+		t.Errorf("want a remark without the advice to veto again:\n%s", out)
+	}
+}
