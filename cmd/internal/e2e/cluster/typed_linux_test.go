@@ -73,7 +73,7 @@ func TestNamesOfUpAndVerify(t *testing.T) {
 func TestFlagsTakeTheNamesAndTimesOfFiles(t *testing.T) {
 	t.Parallel()
 	want := typistIn(t, folderWithTalks(t, strings.Replace(namedTalks, "Washington", "Washington, policy: consent", 1)+agreedScript))
-	want(0, "sweep t.yaml --direct --runs 2 --vary Washington.replies_in=1h,2h --vary Minsk_II.window=3d,4d", "Varied: Washington.replies_in")
+	want(0, "sweep t.yaml --verbose --direct --runs 2 --vary Washington.replies_in=1h,2h --vary Minsk_II.window=3d,4d", "Varied: Washington.replies_in")
 	want(0, "view t.yaml --no-open --html t.html --at day2")
 }
 
