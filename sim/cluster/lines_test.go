@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"testing"
+	"time"
 
 	"github.com/parley-sim/parley/sim/internal/testing/every"
 	"github.com/parley-sim/parley/sim/network"
@@ -22,5 +23,12 @@ func TestEveryLinkFaultHasARequest(t *testing.T) {
 				t.Errorf("%s: the API refuses %+v: %v", name, request, err)
 			}
 		}
+	}
+}
+
+func TestACutEndsWhileItsLinkStaysSlow(t *testing.T) {
+	got := requests(network.Faults{Cut: true, Slow: time.Second}, network.Faults{Slow: time.Second})
+	if len(got) != 2 || got[0].Do != "heal" || got[1].By != "1s" {
+		t.Errorf("got %+v, want a heal and then the delay", got)
 	}
 }

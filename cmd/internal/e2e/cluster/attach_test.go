@@ -1,0 +1,170 @@
+//go:build unix
+
+package cluster
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"strings"
+	"syscall"
+	"testing"
+
+	"github.com/parley-sim/parley/cmd/internal/depth"
+	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
+	"github.com/parley-sim/parley/node/advice"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/check"
+)
+
+func TestScriptRefusalsChangeNothing(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	m := upForScripts(t)
+	m.Want(0, "propose earlier --set buffer=wide --as all")
+	m.Want(0, "chair isle")
+	const proposal = "script:\n- {propose: truce, terms: {buffer: wide}, by: north}\n"
+	for body, reasons := range map[string][]string{
+		proposal + "- {wipe: isle}\n- {drop: isle, rate: 0.1}\nprocedure: {rule: majority}": {"wipe", "drop", "2 of 3"},
+
+		proposal + "- {at: day 6, consent: truce, by: south}":            {"could be late"},
+		proposal + "- {at: day 6, crash: [south, isle]}":                 {"fault at a deadline"},
+		proposal + "- {when: {buffer: wide}, say: good, by: isle}":       {"earlier plan already meets"},
+		proposal + "expect: [{at: day 6, plan: truce, outcome: lapsed}]": {"checked at a deadline"},
+		proposal + "expect: [{elections: 1}]":                            {"elections of its own"},
+		proposal + "terms: {buffer: {choice: [wide, narrow]}}":           {"accepts any terms"},
+		"script: [{at: 2025-03-01, say: hello, by: north}]":              {"fixed dates"},
+		"script: [{consent: earlier, by: north}]":                        {"cannot vote on a plan"},
+	} {
+		m.wantRefusal(2, body, reasons...)
+	}
+
+	before := m.recordAndClocks()
+	simulation := harness.ParleyCommand(t, ".", "run", m.file(proposal))
+	simulation.Env = append(simulation.Environ(), "PARLEY_DATA="+m.Folder)
+	m.w.Check(simulation.Run())
+	if m.recordAndClocks() != before {
+		t.Error("PARLEY_DATA has sent a run to the cluster")
+	}
+
+	m.Want(0, "cut north south")
+	m.wantRefusal(3, proposal, "parley heal")
+	m.w.Down("talks")
+	m.wantRun(3, proposal, "Nothing was changed", "parley up")
+}
+
+func TestScriptLeavesItsFaultsAndLostMoves(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	m := upForScripts(t)
+	output := m.wantRun(0, `script:
+  - {propose: truce, by: north}
+  - {at: day 2, isolate: isle}
+  - {at: day 3, consent: truce, by: [south, isle]}`, "OPEN", "parley heal", "Not checked", "log-matching")
+	if strings.Contains(output, "horizon") {
+		t.Errorf("the file has no horizon: %s", output)
+	}
+	m.Want(0, "plan truce", "consent not recorded")
+	m.Want(0, "record --keep "+m.w.Path("kept.yaml"), "3 moves and 1 fault", "outcome matches")
+	m.Want(0, "heal")
+	m.Want(0, "consent truce --version 1 --as isle")
+	m.Want(0, "plan truce", "ADOPTED")
+
+	const statement = "script: [{say: hello, by: north}]"
+	var run struct {
+		Cluster sim.LiveCluster
+		Checks  []check.Result
+	}
+	m.w.Check(json.Unmarshal([]byte(m.run(statement, "--json").Out), &run))
+	if run.Cluster.Directory != m.Folder || len(run.Cluster.OmittedChecks) != 2 || len(run.Checks) != 4 {
+		t.Errorf("want the directory, two omitted checks and four others, got %+v", run)
+	}
+	m.wantRun(3, "script: [{crash: isle}]\nexpect: [{logs: equal}]", "DIFFERENT", "without --data", "parley restart")
+}
+
+// pausedScript starts a long script that crashes Isle's node, and pauses its process after the proposal.
+func (m scriptedCluster) pausedScript(plan string) *harness.Process {
+	script := "script:\n- {at: day 1, crash: isle}\n- {at: day 1, propose: " + plan + ", by: north}\n" +
+		strings.Repeat("- {at: day 1, say: more, by: north}\n", 400) + "- {at: 1h, consent: " + plan + ", by: south}"
+	p := harness.StartParley(m.T, "run", m.file(script), "--data", m.Folder)
+	m.Eventually(0, "plan "+plan)
+	m.w.Check(p.Cmd.Process.Signal(syscall.SIGSTOP))
+	return p
+}
+
+func TestDisturbedScriptStops(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	disturbances := []struct{ command, reason string }{
+		{"cut south isle", "changed the link"},
+		{"say more --as north", "made a move"},
+		{"skip 5min", "set the clocks ahead"},
+		{"restart isle", "restarted isle's node"},
+		{"crash south", "south's node stopped responding"},
+	}
+	for _, d := range depth.Sample(disturbances) {
+		t.Run(d.command, func(t *testing.T) {
+			t.Parallel()
+			m := upForScripts(t)
+			p := m.pausedScript("truce")
+			m.Want(0, d.command)
+			m.w.Check(p.Cmd.Process.Signal(syscall.SIGCONT))
+			p.WaitForExit(3)
+			if !strings.Contains(p.Stderr.String(), d.reason) {
+				t.Errorf("want %q, got %s", d.reason, &p.Stderr)
+			}
+			m.Want(0, "plan truce --local --at north", "1 of the 3")
+		})
+	}
+}
+
+func TestKilledScriptLeavesAnOrdinaryCluster(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	m := upForScripts(t)
+	const statement = "script: [{say: hello, by: isle}]"
+	for i, signal := range []syscall.Signal{syscall.SIGKILL, syscall.SIGINT} {
+		plan := fmt.Sprint("truce", i)
+		p := m.pausedScript(plan)
+		m.wantRun(2, statement, "Another script is running", "Nothing was changed")
+		m.w.Check(p.Cmd.Process.Signal(signal))
+		_ = p.Cmd.Process.Signal(syscall.SIGCONT) // a killed process can be gone already
+		<-p.Ended
+		if signal == syscall.SIGINT && !strings.Contains(p.Stderr.String(), "parley restart") {
+			t.Errorf("the repair is not named: %s", &p.Stderr)
+		}
+		m.Want(0, "record --keep "+m.w.Path(plan+".yaml"), fmt.Sprintf("and %d fault", i+1))
+		m.Want(0, "restart")
+		m.Want(0, "consent "+plan+" --version 1 --as south,isle", "ADOPTED")
+		m.wantRun(0, statement)
+	}
+	m.Want(0, "backup -o "+m.w.Path("saved"))
+	harness.RunParley(t, 0, "verify", m.w.Path("saved"), "--data", m.Folder)
+}
+
+func TestUpPrintsTheScriptCommandOnlyIfItRuns(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	w := harness.NewWorkplace(t, "north", "south", "isle")
+	file := w.Path("policies.yaml")
+	w.Check(os.WriteFile(file, []byte(`format: 2
+capitals:
+  north: {policy: consent}
+  south: {policy: {red_lines: [{Buffer zone: 20 km}]}}
+  isle: {policy: consent}
+script:
+  - {propose: truce, terms: {Buffer zone: 20 km}, by: north}
+  - {when: {recorded: veto}, after: 1d, amend: truce, set: {Buffer zone: 10 km}, by: north}
+expect: [{plan: truce, outcome: adopted, terms: {Buffer zone: 10 km}}]
+`), 0o600))
+	arguments := []string{"run", file, "--data", w.Path("talks")}
+	output := w.Up("talks", file)
+	if !strings.Contains(output, advice.Line(arguments...)) {
+		t.Fatalf("the command is missing: %s", output)
+	}
+	harness.RunParley(t, 0, arguments...)
+	output = w.Up("talks", file)
+	if strings.Contains(output, "parley run") {
+		t.Errorf("a second run would be refused: %s", output)
+	}
+}

@@ -1,0 +1,31 @@
+package cluster
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/terms"
+)
+
+func TestOwnMovesAreKnownByNumber(t *testing.T) {
+	for _, isEntryFirst := range []bool{true, false} {
+		for number, isOwn := range map[uint64]bool{4: false, 5: true} {
+			own, state := newOwnMoves(1), terms.New(terms.Options{})
+			m := terms.Move{Capital: "north", Verb: terms.VerbAmend, Plan: "truce"}
+			entry := &terms.Entry{Move: m, Result: terms.Result{Sequence: 2}}
+			entry.Move.Number = number
+			answer := &node.Receipt{Number: 5, MayBeRecorded: true}
+			own.begin(&m)
+			var err error
+			if isEntryFirst {
+				err = errors.Join(own.admit(entry, state), own.finish(&m, answer))
+			} else {
+				err = errors.Join(own.finish(&m, answer), own.admit(entry, state))
+			}
+			if (err == nil) != isOwn {
+				t.Errorf("move %d after sending move 5 (entry first: %t): got the error %v", number, isEntryFirst, err)
+			}
+		}
+	}
+}
