@@ -54,6 +54,8 @@ type Policy struct {
 	horizon terms.Duration // how long it lasts at most
 	seed    int64          // for the random delay before each task
 
+	openings []terms.Event // see [scenarios.Scenario.Openings]; the last one for a stage counts
+
 	// OldStages says when stages opened in another run. In these stages, the random delays are the
 	// same as in that run. Its keys have no Opened. It can be nil.
 	OldStages map[Matter]terms.Instant
@@ -61,7 +63,7 @@ type Policy struct {
 
 // New returns the policy of a party. The field party.Policy must not be nil.
 func New(s *scenarios.Scenario, party *scenarios.Party, seed int64) *Policy {
-	return &Policy{party: party, start: s.Start, horizon: s.Horizon, seed: seed}
+	return &Policy{party: party, start: s.Start, horizon: s.Horizon, seed: seed, openings: s.Openings}
 }
 
 // Tasks returns the capital's present tasks: one for each text that the capital must answer, and
@@ -99,6 +101,11 @@ func (p *Policy) Delay(t Task) terms.Duration {
 	m, opened := &t.Matter, t.Matter.Opened
 	if old, found := p.OldStages[Matter{Plan: m.Plan, Version: m.Version, Stage: m.Stage}]; found {
 		opened = old
+	}
+	for _, e := range p.openings {
+		if e.Plan == m.Plan && e.Version == m.Version && e.Stage == m.Stage {
+			opened = e.Time
+		}
 	}
 	what := "join " + m.Pledge
 	if m.Pledge == "" {

@@ -36,7 +36,11 @@ func (t *target) rehearse(ctx context.Context, fits bool) error {
 		return nil
 	}
 	t.horizon = written.Scenario.Horizon
-	if t.rehearsed, err = t.simulate(ctx, t.onCluster(written.Scenario, start)); err != nil {
+	moved := t.onCluster(written.Scenario, start)
+	if moved.Openings, err = openingsOf(written); err != nil {
+		return err
+	}
+	if t.rehearsed, err = t.simulate(ctx, moved); err != nil {
 		return err
 	}
 	changes := differences(t.rehearsed, written)
@@ -111,6 +115,26 @@ func (t *target) onCluster(file *scenarios.Scenario, start terms.Instant) *scena
 		s.Horizon += margin // a deadline at the horizon can be seconds later
 	}
 	return s
+}
+
+// openingsOf returns the events from which the policies of a run have drawn their delays.
+func openingsOf(r *sim.Report) (all []terms.Event, err error) {
+	timeline := r.Timeline
+	if r.Scenario.AnswersWait { // then the policies keep the delays of the fault-free run
+		faultFree, err := sim.Compile(r.Scenario)
+		if err != nil {
+			return nil, err
+		}
+		timeline = slices.Concat(timeline, faultFree.Play(r.Seed).Timeline)
+	}
+	for _, it := range timeline {
+		for _, e := range it.Events {
+			if e.Kind == terms.EventStageOpened {
+				all = append(all, e)
+			}
+		}
+	}
+	return all, nil
 }
 
 // checkDeadlines refuses a run whose end is after a deadline of an earlier plan.

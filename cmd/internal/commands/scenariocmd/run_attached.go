@@ -2,6 +2,7 @@ package scenariocmd
 
 import (
 	"errors"
+	"slices"
 	"strings"
 
 	"github.com/urfave/cli/v2"
@@ -10,6 +11,8 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/worker"
@@ -23,8 +26,7 @@ func runAttached(e *console.Env, c *cli.Context) error {
 	}
 	sources, err := inputs.LoadWith(e, c, c.Args().First())
 	if err != nil {
-		return errors.Join(fail(err), console.Usagef("run: cannot run this file on %s. Nothing was changed.\n"+
-			"A file must be valid by itself: it cannot vote on a plan that the cluster had before.", c.String("data")))
+		return errors.Join(fail(err), refusalOfInvalid(err, c.String("data")))
 	}
 	r, left, err := attach.Run(c.Context, e, c.String("data"), sources[0], console.SeedOf(c, sources[0].Scenario))
 	if left != "" {
@@ -67,4 +69,21 @@ func checkAttachedFlags(c *cli.Context) error {
 		return nil
 	}
 	return console.Usagef("run: cannot run on the cluster. Nothing was changed.\n%s", strings.Join(reasons, "\n"))
+}
+
+// refusalOfInvalid follows the errors of a file. If one is about the plan of a vote, the author may mean a plan
+// that only the cluster has.
+func refusalOfInvalid(err error, folder string) error {
+	isInVote := func(p scenarios.Problem) bool {
+		m := terms.Move{Verb: terms.Verb(p.Path[strings.LastIndex(p.Path, ".")+1:])}
+		return m.IsAnswer() || m.Verb == terms.VerbAmend || m.Verb == terms.VerbCall
+	}
+	var unusable *inputs.Unusable
+	var invalid *scenarios.Errors
+	hasProblems := errors.As(err, &unusable) && errors.As(unusable.Files[0].Err, &invalid)
+	wayOn := "Correct the errors above, and try again."
+	if hasProblems && slices.ContainsFunc(invalid.Problems, isInVote) {
+		wayOn = "A script cannot vote on a plan that the cluster had before. Propose a new plan in the file, or vote by hand."
+	}
+	return console.Usagef("run: cannot run this file on %s. Nothing was changed.\n%s", folder, wayOn)
 }

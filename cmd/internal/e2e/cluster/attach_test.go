@@ -168,3 +168,29 @@ expect: [{plan: truce, outcome: adopted, terms: {Buffer zone: 10 km}}]
 		t.Errorf("a second run would be refused: %s", output)
 	}
 }
+
+func TestScriptKeepsTheRandomDelaysOfPolicies(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	m := upForScripts(t)
+	file := m.w.Path("delays.yaml")
+	m.w.Check(os.WriteFile(file, []byte(`format: 2
+capitals:
+  north: {policy: consent}
+  south: {policy: {replies_in: 1h..4d}}
+  isle: {policy: {replies_in: 1h..4d}}
+script: [{propose: truce, by: north}]
+`), 0o600))
+	lengthOf := func(flags ...string) int {
+		var run struct {
+			Seconds int `json:"scenario_seconds"`
+		}
+		output, _ := harness.RunParley(t, 0, append([]string{"run", file, "--json"}, flags...)...)
+		m.w.Check(json.Unmarshal([]byte(output), &run))
+		return run.Seconds
+	}
+	got, want := lengthOf("--data", m.Folder), lengthOf()
+	if got != want {
+		t.Errorf("the last reply comes after %d seconds, but after %d in the simulator", got, want)
+	}
+}
