@@ -15,12 +15,13 @@ import (
 // A move is known by the number that its node gives it. But its entry can arrive before the answer with that number.
 // Such an entry is admitted if it looks like the move, and checked when the answer arrives.
 type ownMoves struct {
-	mu       sync.Mutex
-	length   uint64               // of the record, as far as it has been admitted
-	sending  map[act]*terms.Entry // the moves without an answer, each with its presumed entry or nil
-	numbers  map[act][]uint64     // from the answers, if the record has the move or can still get it
-	versions map[string]int       // by plan
-	time     terms.Instant        // of the record
+	mu         sync.Mutex
+	length     uint64               // of the record, as far as it has been admitted
+	sending    map[act]*terms.Entry // the moves without an answer, each with its presumed entry or nil
+	numbers    map[act][]uint64     // from the answers, if the record has the move or can still get it
+	unnumbered map[act]int          // how many moves have lost their answers, and have no entry yet
+	versions   map[string]int       // by plan
+	time       terms.Instant        // of the record
 }
 
 // act is the part of a move that its node leaves as it is.
@@ -33,7 +34,8 @@ func actOf(m *terms.Move) act { return act{m.Capital, m.Plan, m.Text, m.Verb} }
 
 func newOwnMoves(length uint64) *ownMoves {
 	return &ownMoves{
-		length: length, sending: map[act]*terms.Entry{}, numbers: map[act][]uint64{}, versions: map[string]int{},
+		length: length, sending: map[act]*terms.Entry{}, numbers: map[act][]uint64{},
+		unnumbered: map[act]int{}, versions: map[string]int{},
 	}
 }
 
@@ -60,6 +62,21 @@ func (o *ownMoves) finish(m *terms.Move, receipt *node.Receipt) error {
 	return nil
 }
 
+// finishUnanswered is for a move whose answer was lost. One entry that looks like the move then counts as its own.
+// It returns the number of that entry, or 0 if there is none yet.
+func (o *ownMoves) finishUnanswered(m *terms.Move) uint64 {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	a := actOf(m)
+	presumed := o.sending[a]
+	delete(o.sending, a)
+	if presumed == nil {
+		o.unnumbered[a]++
+		return 0
+	}
+	return presumed.Move.Number
+}
+
 // admit returns an error for an entry whose move the run has not made.
 func (o *ownMoves) admit(e *terms.Entry, after *terms.State) error {
 	o.mu.Lock()
@@ -70,6 +87,8 @@ func (o *ownMoves) admit(e *terms.Entry, after *terms.State) error {
 	a := actOf(&e.Move)
 	presumed, isSending := o.sending[a]
 	switch {
+	case o.unnumbered[a] > 0:
+		o.unnumbered[a]--
 	case a.verb == terms.VerbClock, slices.Contains(o.numbers[a], e.Move.Number):
 	case isSending && presumed == nil:
 		o.sending[a] = e

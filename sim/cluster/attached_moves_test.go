@@ -29,3 +29,31 @@ func TestOwnMovesAreKnownByNumber(t *testing.T) {
 		}
 	}
 }
+
+func TestAnUnansweredMoveAdmitsOneEntry(t *testing.T) {
+	for _, isEntryFirst := range []bool{true, false} {
+		own, state := newOwnMoves(1), terms.New(terms.Options{})
+		m := terms.Move{Capital: "north", Verb: terms.VerbSay}
+		admit := func(n uint64) error {
+			entry := &terms.Entry{Move: m, Result: terms.Result{Sequence: n}}
+			entry.Move.Number = n
+			return own.admit(entry, state)
+		}
+		if admit(2) == nil {
+			t.Fatal("a move was admitted before the run had made any")
+		}
+		own.begin(&m)
+		if !isEntryFirst {
+			own.finishUnanswered(&m)
+		}
+		if err := admit(2); err != nil {
+			t.Errorf("entry first: %t: %v", isEntryFirst, err)
+		}
+		if isEntryFirst && own.finishUnanswered(&m) != 2 {
+			t.Error("the move did not get the number of its entry")
+		}
+		if admit(3) == nil {
+			t.Errorf("entry first: %t: a second entry was admitted", isEntryFirst)
+		}
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/cmd/internal/agenda"
+	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -22,6 +23,7 @@ const headStart = 70 * time.Second
 
 // rehearse simulates the file as it is written and then, if it fits the cluster, as the cluster would get it.
 func (t *target) rehearse(ctx context.Context, fits bool) error {
+	began := time.Now()
 	written, err := t.simulateWritten(ctx)
 	if err != nil {
 		return err
@@ -30,7 +32,8 @@ func (t *target) rehearse(ctx context.Context, fits bool) error {
 	if t.state == nil {
 		return nil
 	}
-	start := terms.Instant(host.SkippedIn(t.Configs).Now().Add(headStart).Truncate(time.Minute).Unix())
+	lead := headStart + 2*time.Since(began) // the second simulation takes about as long as the first
+	start := terms.Instant(host.SkippedIn(t.Configs).Now().Add(lead).Truncate(time.Minute).Unix())
 	t.checkDeadlines(start.Add(written.EndedAt.Sub(written.Scenario.Start)))
 	if !fits || hasFixedDates(written.Scenario) {
 		return nil
@@ -56,6 +59,9 @@ func (t *target) rehearse(ctx context.Context, fits bool) error {
 	t.checkConditions()
 	if t.reasons == nil { // the replay would only stumble over the same things
 		t.checkAfterRecord()
+	}
+	if connect.ClockOf(t.Config) > start {
+		t.trouble += "The cluster's clock passed the start of day 1 while Parley checked the file. Try again."
 	}
 	return nil
 }

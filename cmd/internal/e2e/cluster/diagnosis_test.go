@@ -54,7 +54,8 @@ var otherUses = []struct{ line, statuses string }{
 }
 
 // notInTable has the commands with --data that start or stop nodes, need none, or serve until they are interrupted.
-var notInTable = []string{"up", "down", "node", "view", "restore", "verify", "context", "bench", "class"}
+// "run" has no --wait, and refuses any cluster with a fault: see TestScriptRefusalsChangeNothing.
+var notInTable = []string{"up", "down", "node", "view", "restore", "verify", "context", "bench", "class", "run"}
 
 // clusterCommands returns the names of the application's commands that address a cluster's nodes.
 func clusterCommands() (names []string) {
