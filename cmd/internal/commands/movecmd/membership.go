@@ -25,6 +25,7 @@ type memberMove struct {
 	c *cli.Context
 	s *connect.Session
 
+	makers       []string     // the capitals of --as
 	followsOther bool         // the same command has acted for another capital already
 	late         *lateSeating // shared by all moves of the command
 
@@ -48,7 +49,7 @@ func memberAction(e *console.Env, act func(*memberMove, context.Context) error) 
 		j, late := new(joint), new(lateSeating)
 		forEachCapital := func(turn func(context.Context, *memberMove) error) error {
 			action := connect.AsCapital(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
-				mm := &memberMove{e: e, c: c, s: s, followsOther: last != nil, late: late}
+				mm := &memberMove{e: e, c: c, s: s, makers: makers, followsOther: last != nil, late: late}
 				err := turn(ctx, mm)
 				j.isRecorded = mm.isRecorded
 				return err
