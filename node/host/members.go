@@ -77,9 +77,42 @@ func (m *members) machine(id string) *Machine {
 
 // counts reports whether a machine matters to the conference. That of an expelled capital does only
 // while it votes.
-func (m *members) counts(x *Machine) bool {
-	isExpelled := x.State == Expelled || slices.Contains(m.expelled, x.ID)
-	return !isExpelled || x.Votes
+func (m *members) counts(x *Machine) bool { return !m.isExpelled(x) || x.Votes }
+
+func (m *members) isExpelled(x *Machine) bool {
+	return x.State == Expelled || slices.Contains(m.expelled, x.ID)
+}
+
+// Sources returns the nodes to read from if the user names none: those of the members, beginning with the ones
+// that answer and have a record. If there is no such node, it returns all of Peers, also the expelled ones.
+func (c *Client) Sources(ctx context.Context) []Peer {
+	m := c.members(ctx)
+	var ready, others []Peer
+	for _, x := range m.machines {
+		p, hasAddress := m.peers[x.ID]
+		switch {
+		case !hasAddress, m.isExpelled(&x):
+		case x.Sequence > 0:
+			ready = append(ready, p)
+		default:
+			others = append(others, p)
+		}
+	}
+	if len(ready) == 0 {
+		return c.Peers
+	}
+	return append(ready, others...)
+}
+
+// readable returns the machines that have answered, the best informed first. It leaves out the expelled ones
+// if a member has a record.
+func (m *members) readable() []Machine {
+	answered := bestInformed(m.machines)
+	isExpelled := func(x Machine) bool { return m.isExpelled(&x) }
+	if slices.ContainsFunc(answered, func(x Machine) bool { return !isExpelled(x) && x.Sequence > 0 }) {
+		return slices.DeleteFunc(answered, isExpelled)
+	}
+	return answered
 }
 
 // bestInformed returns the machines that have answered: first the latest leader, and then by how far

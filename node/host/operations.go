@@ -25,10 +25,14 @@ func (c *Client) Backup(ctx context.Context, id string, consistency node.Consist
 }
 
 // FetchBackup returns a backup of the record. The parameter "id" names the capital that makes the
-// backup. If id is "", FetchBackup asks one capital after another until it gets a backup.
+// backup. If id is "", FetchBackup asks the nodes of [Client.Sources] in turn until it gets a backup.
 func (c *Client) FetchBackup(ctx context.Context, id string, consistency node.Consistency) ([]byte, error) {
+	peers := c.Peers
+	if id == "" {
+		peers = c.Sources(ctx)
+	}
 	var errs []error
-	for _, p := range c.Peers {
+	for _, p := range peers {
 		if id != "" && p.Capital != id {
 			continue
 		}

@@ -148,7 +148,8 @@ func (c *Client) Status(ctx context.Context, reader *api.Client, consistency nod
 	c.remember(m)
 	st.count(m, c.probe(ctx, m))
 	var newest *api.Client // for the capital that has applied the most log entries
-	if answered := bestInformed(m.machines); len(answered) > 0 {
+	answered := m.readable()
+	if len(answered) > 0 {
 		x := slices.MaxFunc(answered, func(a, b Machine) int { return cmp.Compare(a.AppliedIndex, b.AppliedIndex) })
 		newest = c.Interfaces(m.peers[x.ID])
 	}

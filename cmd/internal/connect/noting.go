@@ -33,9 +33,15 @@ func ClockOf(config *host.Config) terms.Instant {
 	return terms.Instant(host.SkippedIn([]*host.Config{config}).Now().Unix())
 }
 
-// Furthest returns the node with the longest record.
+// Furthest returns the node with the longest record. Among equals, it prefers one that is not expelled.
 func Furthest(machines []host.Machine) host.Machine {
-	return slices.MaxFunc(machines, func(a, b host.Machine) int { return cmp.Compare(a.Sequence, b.Sequence) })
+	ahead := slices.MaxFunc(machines, func(a, b host.Machine) int { return cmp.Compare(a.Sequence, b.Sequence) })
+	for _, x := range machines {
+		if x.Sequence == ahead.Sequence && x.State != host.Expelled {
+			return x
+		}
+	}
+	return ahead
 }
 
 // BeginNote returns a note with the present length of the record. An interrupted command needs one, too.

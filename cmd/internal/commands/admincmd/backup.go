@@ -98,7 +98,7 @@ func backUp(ctx context.Context, e *console.Env, s *connect.Session, file string
 			return info, err
 		}
 	}
-	content, err := s.FetchBackup(ctx, s.At, s.Consistency)
+	content, err := s.FetchMembersBackup(ctx)
 	if err != nil {
 		return info, err
 	}

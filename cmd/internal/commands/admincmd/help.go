@@ -102,7 +102,7 @@ const snapshotHelp = `Tells a node to write a snapshot of its record.
 Examples:
   parley snapshot --as kyiv
 
---as selects the node. The default is the first one in the cluster directory.
+--as selects the node. The default is the first member's node that responds.
 
 Exit status:
   0  the snapshot was taken, or there was nothing new to store

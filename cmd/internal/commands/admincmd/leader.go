@@ -65,8 +65,9 @@ func RaftCommands(e *console.Env) []*cli.Command {
 		Name: "snapshot", Usage: "take a snapshot of a node's record",
 		Description: snapshotHelp, Flags: connect.ClusterFlags(),
 		Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
-			s.At = s.Config.Capital // the node to diagnose if there is no response
-			a, err := s.OwnInterface().Snapshot(ctx)
+			chosen := s.DefaultNode(ctx)
+			s.At = chosen.Capital // the node to diagnose if there is no response
+			a, err := s.Interfaces(chosen).Snapshot(ctx)
 			if err != nil {
 				return err
 			}

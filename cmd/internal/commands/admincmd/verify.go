@@ -3,6 +3,7 @@ package admincmd
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/urfave/cli/v2"
@@ -115,19 +116,35 @@ func verify(e *console.Env, c *cli.Context) error {
 	return e.Output(c, out, wrap(head)+"\n"+p.Describe(e.Style(c)))
 }
 
-// recordToCompare returns the record of the session's capital. If none was named, it takes the first that
-// has a record, and sets s.config to it: after a restore, the folder of an expelled capital is empty.
+// recordToCompare returns the record of the session's capital. If none was named, it takes the first member that
+// has a record, and sets s.Config to it. The longest record says who is expelled, because that node may not know.
 func recordToCompare(s *connect.Session) (*record.Backup, error) {
 	if s.Named || len(s.Configs) == 0 {
 		return s.Config.Record()
 	}
+	type reading struct {
+		config *host.Config
+		record *record.Backup
+		err    error
+	}
+	var all []reading
+	var longest *record.Backup
 	for _, config := range s.Configs {
-		if own, err := config.Record(); !errors.Is(err, record.ErrNoRecord) {
-			s.Config = config
-			return own, err
+		own, err := config.Record()
+		if !errors.Is(err, record.ErrNoRecord) {
+			all = append(all, reading{config, own, err})
+		}
+		if err == nil && (longest == nil || own.Info.Sequence > longest.Info.Sequence) {
+			longest = own
 		}
 	}
-	return nil, record.ErrNoRecord
+	if len(all) == 0 {
+		return nil, record.ErrNoRecord
+	}
+	isMember := func(x reading) bool { return longest == nil || !longest.State.IsExpelled(x.config.Capital) }
+	chosen := all[max(slices.IndexFunc(all, isMember), 0)]
+	s.Config = chosen.config
+	return chosen.record, chosen.err
 }
 
 // givenKeyDifference returns the move of a file that gives a former member a key which one's own record or
