@@ -149,7 +149,8 @@ func (t *target) checkDeadlines(end terms.Instant) {
 	for _, e := range try(t.state.Clone(), clock).Events {
 		if e.Plan != "" && !t.isInFile(e.Plan) {
 			t.refuse("The run would skip past a deadline of %s, which is not in the file. "+
-				`Shorten the script or its "horizon", or first go to the next deadline with %s.`, e.Plan, t.Command("skip"))
+				"Shorten the run, or first pass that deadline with %s, which closes a vote as it stands.",
+				e.Plan, t.Command("skip"))
 		}
 	}
 }

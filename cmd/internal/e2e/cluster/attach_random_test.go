@@ -129,7 +129,7 @@ func TestScriptOnClusterIsRefusedOrAgreesWithSimulator(t *testing.T) {
 			}
 			t.Log(body)
 			if isUsed := seed%2 == 0; isUsed {
-				m.Want(0, "propose earlier --set buffer-zone=wide --as south")
+				m.Want(0, "propose earlier --set buffer-zone=wide --lasts 20d --as south")
 				m.Want(0, "skip 1d")
 				m.wantRefusal(2, body, "deadline of earlier")
 				m.Want(0, []string{"skip", "consent earlier --version 1 --as north,isle"}[random.IntN(2)])
@@ -138,6 +138,9 @@ func TestScriptOnClusterIsRefusedOrAgreesWithSimulator(t *testing.T) {
 			want := scriptResultsOf(t, harness.RunInProcess(t, "run", m.file(simulated), "--json"))
 			if got := scriptResultsOf(t, m.run(body, "--json")); !reflect.DeepEqual(got, want) {
 				t.Fatalf("the cluster has\n%+v\nbut the simulator has\n%+v", got, want)
+			}
+			if strings.Contains(m.Want(0, "record"), "earlier has EXPIRED") {
+				t.Error("the run has ended an earlier agreement")
 			}
 			plan := want.Plans[0]
 			m.Want(0, "plan truce", fmt.Sprintf("v%d: %s", plan.Version, strings.ToUpper(plan.Outcome)))

@@ -100,6 +100,8 @@ func TestDisturbedScriptStops(t *testing.T) {
 		{"say more --as north", "made a move"},
 		{"skip 5min", "set the clocks ahead"},
 		{"restart isle", "restarted isle's node"},
+		{"crash south; restart south", "restarted south's node"},
+		{"cut south isle; heal", "injected a fault"},
 		{"crash south", "south's node stopped responding"},
 	}
 	for _, d := range depth.Sample(disturbances) {
@@ -107,7 +109,9 @@ func TestDisturbedScriptStops(t *testing.T) {
 			t.Parallel()
 			m := upForScripts(t)
 			p := m.pausedScript("truce")
-			m.Want(0, d.command)
+			for command := range strings.SplitSeq(d.command, ";") {
+				m.Want(0, command)
+			}
 			m.w.Check(p.Cmd.Process.Signal(syscall.SIGCONT))
 			p.WaitForExit(3)
 			if !strings.Contains(p.Stderr.String(), d.reason) {
@@ -193,4 +197,18 @@ script: [{propose: truce, by: north}]
 	if got != want {
 		t.Errorf("the last reply comes after %d seconds, but after %d in the simulator", got, want)
 	}
+}
+
+func TestScriptLeavesEarlierVotesOpen(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	m := upForScripts(t)
+	m.Want(0, "propose earlier --set buffer=wide --as north")
+	got := m.run(`script: [{propose: truce, by: north}, {consent: truce, by: [south, isle]}]
+horizon: 30d
+expect: [{plan: truce, outcome: adopted}]`, "--json")
+	if got.Status != 0 || !strings.Contains(got.Out, `"earlier_plans"`) || !strings.Contains(got.Stderr, "parley terms") {
+		t.Errorf("want status 0, and a note that earlier plans are left out, got %+v", got)
+	}
+	m.Want(0, "plan earlier", "OPEN")
 }
