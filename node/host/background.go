@@ -28,6 +28,7 @@ const (
 //   - It checks whether it was expelled, and whether its folder and its data file are still in their place.
 //   - If its record differs from that of a majority, it reports this: see Failed.
 //   - It connects to new capitals.
+//   - It looks for dropped moves in the records that it has set aside.
 func (h *Host) runBackground(charter *terms.Charter, id *identity.Identity) {
 	ctx := h.ctx
 	every := func(interval time.Duration, task func()) {
@@ -61,6 +62,9 @@ func (h *Host) runBackground(charter *terms.Charter, id *identity.Identity) {
 		case <-ctx.Done():
 		}
 	})
+	if !h.options.Memory {
+		h.work.Go(func() { h.onChange(h.compareAside) })
+	}
 	if h.config.KeepsTime {
 		h.work.Go(func() { h.onChange(h.recordDeadline) })
 	}

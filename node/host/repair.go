@@ -72,15 +72,21 @@ func (h *Host) sameForkAgain() string {
 
 // recordIn returns the record in a data folder that is not in use, or nil if it cannot be read.
 func recordIn(folder string) []terms.Entry {
+	entries, _ := readApplied(folder) // after an error, the beginning of the record is enough
+	return entries
+}
+
+// readApplied returns the applied moves in a data folder that is not in use. With an error, it returns those it could read.
+func readApplied(folder string) ([]terms.Entry, error) {
 	stores, err := disk.Inspect(folder)
 	if err != nil {
-		return nil
+		return nil, err
 	}
 	defer func() { _ = stores.Close() }() // they were only read
-	applied, _ := stores.LastApplied()
+	applied, appliedErr := stores.LastApplied()
 	f := record.NewFSM(record.Options{})
-	_, _ = f.Load(stores, applied) // after an error, the beginning of the record is enough
-	return f.Entries()
+	_, err = f.Load(stores, applied)
+	return f.Entries(), errors.Join(appliedErr, err)
 }
 
 // Repair repairs a capital whose record differs from that of a majority. It closes the capital, and
