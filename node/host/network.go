@@ -2,6 +2,7 @@ package host
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -15,6 +16,10 @@ const probeTime = 1500 * time.Millisecond
 
 // raftPatience is the round trip from which a link is too slow for elections and heartbeats, here as in a scenario.
 const raftPatience = 500 * time.Millisecond
+
+// leasePatience is the round trip from which a leader steps down before any answer arrives. The margin allows
+// for timers that fire late. Between raftPatience and this, leaders change often, but moves are still committed.
+var leasePatience = node.LiveConfig().LeaderLeaseTimeout + 50*time.Millisecond
 
 // forwardPatience is the round trip from which a link cannot even pass a move to the leader.
 var forwardPatience = node.DefaultConfig().AttemptTimeout
@@ -64,6 +69,7 @@ type Network struct {
 
 	broken    map[[2]string]bool // pairs of capitals, in both orders, between which messages do not arrive
 	slow      map[[2]string]bool // such pairs between which moves arrive, but Raft gets no answer in time
+	blocked   map[[2]string]bool // those of broken that a simulated fault blocks
 	simulated bool
 	impaired  map[string][]api.Fault // see Impaired
 	machines  map[string]Machine     // of the capitals in Running
@@ -126,7 +132,7 @@ func (n *Network) judgeLinks(answers []api.Reach) {
 	for i, id := range n.Running {
 		n.impaired[id] = answers[i].Impaired
 	}
-	n.slow = map[[2]string]bool{}
+	n.slow, n.blocked = map[[2]string]bool{}, map[[2]string]bool{}
 	for link, roundTrip := range n.roundTrips() {
 		if roundTrip >= forwardPatience {
 			n.broken[link], n.simulated = true, true
@@ -136,6 +142,10 @@ func (n *Network) judgeLinks(answers []api.Reach) {
 	}
 	for i, id := range n.Running {
 		n.simulated = n.simulated || len(answers[i].Blocked) > 0
+		for _, other := range answers[i].Blocked {
+			n.blocked[[2]string{id, other}] = true
+			n.blocked[[2]string{other, id}] = true
+		}
 		isUnexplained := func(other string) bool { return !n.slow[[2]string{id, other}] } // a probe gives up sooner than a move
 		for _, other := range slices.Concat(those(answers[i].Unreachable, isUnexplained), answers[i].Blocked) {
 			n.broken[[2]string{id, other}] = true
@@ -173,6 +183,16 @@ func (n *Network) Simulated() bool { return n.simulated }
 // Impaired returns the simulated faults that delay or lose the messages of a running capital.
 func (n *Network) Impaired(id string) []api.Fault { return n.impaired[id] }
 
+// HasImpairedLink reports whether a simulated fault delays or loses messages from or to a capital.
+func (n *Network) HasImpairedLink(id string) bool {
+	for link := range n.roundTrips() {
+		if link[0] == id {
+			return true
+		}
+	}
+	return false
+}
+
 // Machines returns the status of the capitals in Running.
 func (n *Network) Machines() (all []Machine) {
 	for _, id := range n.Running {
@@ -193,6 +213,30 @@ func (n *Network) TooSlow(id string) []string {
 	return those(n.Running, func(other string) bool { return n.connected(id, other) && !n.timely(id, other) })
 }
 
+// TimesOut reports whether a capital has a link that is not cut, but too slow for Raft or even for moves.
+func (n *Network) TimesOut(id string) bool {
+	roundTrips := n.roundTrips()
+	return slices.ContainsFunc(n.Running, func(other string) bool {
+		link := [2]string{id, other}
+		return roundTrips[link] >= raftPatience && !n.blocked[link]
+	})
+}
+
+// atBest returns the network as it is if Raft gets its answers in time on all links that are near the limit.
+func (n *Network) atBest() *Network {
+	best := *n
+	best.slow = maps.Clone(n.slow)
+	for link, roundTrip := range n.roundTrips() {
+		if roundTrip < leasePatience {
+			delete(best.slow, link)
+		}
+	}
+	return &best
+}
+
+// IsNearLimit reports whether a leader needs links that are only just too slow. Moves may then be committed, or fail.
+func (n *Network) IsNearLimit() bool { return !n.CanElect() && n.atBest().CanElect() }
+
 // whyWaiting returns x.Why, corrected by what the network shows. A capital that lacks its record and
 // hears no leader cannot know that there is one: it reports a time-out, or advises a restore.
 func (n *Network) whyWaiting(x *Machine) string {
@@ -211,6 +255,9 @@ func (n *Network) whyWaiting(x *Machine) string {
 // Settled reports whether Raft has adapted to the network: if a leader is possible, all who reach the
 // leader follow it and have its entries; and no other capital takes itself for the leader.
 func (n *Network) Settled() bool {
+	if n.IsNearLimit() { // leaders come and go, so waiting would not help
+		return true
+	}
 	if n.Leader == "" && n.CanElect() {
 		return false
 	}

@@ -62,3 +62,37 @@ func TestASlowLinkIsBrokenOnlyIfNoMoveCanPassIt(t *testing.T) {
 		}
 	}
 }
+
+func TestSlowLinksCutOffOnlyBeyondTheLimit(t *testing.T) {
+	all := []string{"alba", "brava", "cora"}
+	for by, want := range map[string][2]bool{
+		"240ms": {false, false}, "250ms": {true, false}, "270ms": {true, false}, "300ms": {false, true}, "1s": {false, true},
+	} {
+		var answers []api.Reach
+		for _, id := range all {
+			answers = append(answers, api.Reach{Impaired: []api.Fault{{Do: api.FaultSlow, To: without(all, id), By: by}}})
+		}
+		n := &Network{Running: all, Voters: all, broken: map[[2]string]bool{}, impaired: map[string][]api.Fault{}}
+		n.judgeLinks(answers)
+		got := [2]bool{n.IsNearLimit(), n.CutOff("cora")}
+		if got != want {
+			t.Errorf("delay %s: is near the limit, is cut off: got %v, want %v", by, got, want)
+		}
+	}
+}
+
+func TestADelayIsNotBlamedForACut(t *testing.T) {
+	all := []string{"alba", "brava"}
+	for _, test := range []struct {
+		by      string
+		blocked []string
+		want    bool
+	}{{"20ms", nil, false}, {"20ms", all[1:], false}, {"5s", all[1:], false}, {"600ms", nil, true}, {"5s", nil, true}} {
+		n := &Network{Running: all, Voters: all, broken: map[[2]string]bool{}, impaired: map[string][]api.Fault{}}
+		slow := []api.Fault{{Do: api.FaultSlow, To: all[1:], By: test.by}}
+		n.judgeLinks([]api.Reach{{Impaired: slow, Blocked: test.blocked}, {}})
+		if n.TimesOut("alba") != test.want || n.TimesOut("brava") != test.want {
+			t.Errorf("delay %s, blocked %v: want TimesOut = %v at both ends", test.by, test.blocked, test.want)
+		}
+	}
+}

@@ -182,13 +182,14 @@ func (n *Network) Unreachable(id string) (ids []string) {
 	return ids
 }
 
-// CutOff reports whether a capital runs, but reaches no quorum and has a broken line to another
+// CutOff reports whether a capital runs, but reaches no quorum and has a broken or too slow line to another
 // that runs. If too few voters work, mending lines would not help, so no capital is cut off.
 func (n *Network) CutOff(id string) bool {
 	if known := n.machines[id].Leader; slices.Contains(n.Down, known) { // it may follow a leader that only the client cannot reach
 		return false
 	}
-	return len(n.Unreachable(id)) > 0 && n.hasEnoughVoters() && !n.ReachesQuorum(id)
+	hasBadLink := len(n.Unreachable(id)) > 0 || len(n.TooSlow(id)) > 0
+	return hasBadLink && n.hasEnoughVoters() && !n.atBest().ReachesQuorum(id)
 }
 
 // hasEnoughVoters reports whether there would be a quorum if all links worked.

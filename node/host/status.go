@@ -114,8 +114,9 @@ type Machine struct {
 
 	SkippedSeconds int64 `json:"skipped_seconds,omitempty"` // how far parley skip has set its clock ahead
 
-	CutOff      bool     `json:"cut_off,omitempty"`     // it runs, but broken lines keep it from recording a move
+	CutOff      bool     `json:"cut_off,omitempty"`     // it runs, but broken or slow lines keep it from recording a move
 	Unreachable []string `json:"unreachable,omitempty"` // ids of the running capitals between which and this one messages do not arrive
+	Slow        []string `json:"slow,omitempty"`        // see Network.TooSlow
 
 	SetAside []api.SetAside `json:"-"` // see api.Status.SetAside
 
@@ -176,6 +177,7 @@ func (c *Client) Status(ctx context.Context, reader *api.Client, consistency nod
 	for i := range st.Capitals {
 		x := &st.Capitals[i]
 		x.CutOff, x.Unreachable = st.Network.CutOff(x.ID), st.Network.Unreachable(x.ID)
+		x.Slow = st.Network.TooSlow(x.ID)
 		x.Why = st.Network.whyWaiting(x)
 	}
 	st.findHistory(c.ClusterFlags...)

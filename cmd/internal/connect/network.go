@@ -40,6 +40,8 @@ func quorumAndLeader(n *host.Network) string {
 	switch {
 	case len(n.Running) == 0:
 		return "No nodes are running. Moves cannot be committed.\n"
+	case n.IsNearLimit():
+		return "The quorum (" + needed + ") depends on links that are near Raft's time limit. Moves may fail.\n"
 	case !n.HasQuorum():
 		return "No node can reach a quorum (" + needed + "). Moves cannot be committed.\n"
 	case !n.CanElect():
@@ -161,7 +163,9 @@ func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
 	broken := len(BrokenLines(n)) > 0
 	wouldReach := slices.ContainsFunc(down, func(id string) bool { return !n.Broken(capital, id) })
 	withRepairs := func(cause string) string {
-		cause = Sentences(cause, s.LineAdvice(n))
+		if broken { // ImpairedText has the advice for slow links
+			cause = Sentences(cause, s.LineAdvice(n))
+		}
 		if len(down) > 0 && (n.Leader == "" || n.CutOff(capital) && wouldReach) {
 			return Sentences(cause, "No response from "+console.And(down), s.DownAdviceOnce(down...))
 		}
@@ -187,11 +191,13 @@ func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
 	case slices.Contains(n.Down, capital):
 		return Sentences("no response from "+capital, s.DownAdviceOnce(n.Down...))
 	case n.CutOff(capital):
-		return withRepairs(fmt.Sprintf("%s's node is running but cannot reach a quorum (unreachable: %s)",
-			s.nameOf(capital), console.And(n.Unreachable(capital))))
+		return withRepairs(fmt.Sprintf("%s's node is running but cannot reach a quorum (%s)",
+			s.nameOf(capital), badLinksOf(n, capital)))
 	case n.Hindrance(capital) != "" && !n.CanRecord(capital):
 		cause := fmt.Sprintf("%s's node %s.\n", s.nameOf(capital), n.Hindrance(capital))
 		return strings.TrimRight(cause+s.LinesText(n)+s.DownText(n), ".\n")
+	case n.IsNearLimit():
+		return withRepairs("timed out, because the quorum depends on links that are near Raft's time limit")
 	case broken && !n.HasQuorum():
 		return withRepairs("no node can reach a quorum because of broken links")
 	case broken && n.Leader == "":
@@ -201,6 +207,18 @@ func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
 			"Allow more time with --wait", s.nameOf(capital), n.Leader))
 	}
 	return ""
+}
+
+// badLinksOf names the nodes that a capital's node does not reach, or not in time.
+func badLinksOf(n *host.Network, id string) string {
+	var kinds []string
+	if len(n.Unreachable(id)) > 0 {
+		kinds = append(kinds, "unreachable: "+console.And(n.Unreachable(id)))
+	}
+	if len(n.TooSlow(id)) > 0 {
+		kinds = append(kinds, "too slow: "+console.And(n.TooSlow(id)))
+	}
+	return strings.Join(kinds, "; ")
 }
 
 // WhyRejected returns the cause if the session reaches no quorum because its capital is expelled, and otherwise "".

@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"github.com/parley-sim/parley/node/advice"
-	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
@@ -37,18 +36,15 @@ func faultNotes(words report.Words, v *terms.PlanView, lost []*terms.Move, netwo
 }
 
 func nodeNote(n *host.Network, id string) string {
-	isSlow := func(f api.Fault) bool { return f.Do == api.FaultSlow }
 	switch {
 	case slices.Contains(n.Expelled, id):
 		return "now expelled"
 	case slices.Contains(n.Down, id):
 		return "its node is not responding"
-	case len(n.TooSlow(id)) > 0 && !n.ReachesQuorum(id):
+	case n.TimesOut(id) && !n.ReachesQuorum(id):
 		return "its node is timing out on a slow link"
 	case !n.CutOff(id):
 		return ""
-	case slices.ContainsFunc(n.Impaired(id), isSlow):
-		return "its node is timing out on a slow link"
 	}
 	return "its node is now partitioned"
 }

@@ -63,6 +63,19 @@ func FaultCommands(e *console.Env) (all []*cli.Command) {
 
 // TypedFault reads the fault of a command. It can still name the leader.
 func TypedFault(e *console.Env, c *cli.Context, charter *terms.Charter) (*scenarios.Fault, error) {
+	return readFault(c, charter, func(warning string) { e.PrintErr("parley: warning: %s", warning) })
+}
+
+// clusterFault is like TypedFault, but leaves out the warning that a link is too slow. That warning has the limit
+// of a simulation, and the command reports the effect on the cluster itself.
+func clusterFault(e *console.Env, c *cli.Context, charter *terms.Charter) (*scenarios.Fault, error) {
+	if c.Command.Name == string(scenarios.FaultSlow) {
+		return readFault(c, charter, nil)
+	}
+	return TypedFault(e, c, charter)
+}
+
+func readFault(c *cli.Context, charter *terms.Charter, warn func(string)) (*scenarios.Fault, error) {
 	line, err := typed.Read(c, typed.Names{Charter: charter})
 	if errors.As(err, &typed.FormError{}) {
 		return nil, console.Usagef("%s: %v\nExample: %s", c.Command.Name, err, exampleOf(c.Command.Name))
@@ -70,7 +83,7 @@ func TypedFault(e *console.Env, c *cli.Context, charter *terms.Charter) (*scenar
 	if err != nil {
 		return nil, console.Usagef("%s: %v", c.Command.Name, err)
 	}
-	f, err := line.Fault(func(warning string) { e.PrintErr("parley: warning: %s", warning) })
+	f, err := line.Fault(warn)
 	if err != nil {
 		return nil, console.Usagef("%v", err)
 	}
@@ -95,7 +108,7 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 		return cmp.Or(notAllowed, err)
 	}
 	charter := connect.WithCapitalsOf(*known, s.Configs) // while all are down, it has only the founders
-	f, err := TypedFault(e, c, charter)
+	f, err := clusterFault(e, c, charter)
 	if err != nil || notAllowed != nil {
 		return cmp.Or(err, notAllowed)
 	}

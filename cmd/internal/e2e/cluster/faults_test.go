@@ -237,5 +237,21 @@ func TestASlowFollowerIsNotCutOff(t *testing.T) {
 			t.Errorf("isle has committed a move, but the output has %q: %s", wrong, told)
 		}
 	}
+	harness.WantText(t, told, `"slow": [`)
 	m.Want(3, "chair isle", "too slow")
+}
+
+func TestSlowLinksBetweenAllNodes(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m := harness.UpDetached(t, "north", "south", "isle")
+	told := m.Want(0, "slow everything --by 250ms", "Moves may fail") + m.Want(0, "status", "Moves may fail")
+	for _, wrong := range []string{"cannot be committed", "cut-off", "too slow for elections and commits"} {
+		if strings.Contains(told, wrong) {
+			t.Errorf("moves can still be committed, but the output has %q: %s", wrong, told)
+		}
+	}
+	m.Want(0, "slow everything --by 600ms", "Moves cannot be committed")
+	m.Want(0, "status --json", `"cut_off": true`, `"slow": [`)
+	m.Eventually(3, "say late --as isle", "too slow: north and south", "parley heal")
 }
