@@ -255,6 +255,7 @@ export class Network {
       const apart = run.capitals.flatMap((c, i) => (!reach.record.includes(i) && !isAbsent(roles[i][0]) ? [c.name] : []));
       const relayed = run.capitals.flatMap((c, i) => (run.votes(i, reach.t) && reach.record.includes(i) && !reach.majority.includes(i) ? [c.name] : []));
       if (reach.blocked) parts.push(reach.blocked);
+      else if (reach.near_limit) parts.push("The quorum depends on links that are near Raft's time limit.");
       else if (!reach.majority.length) parts.push(`No quorum: too few of the ${voters} voting nodes are connected. ` +
         `Moves cannot be committed.`);
       else if (!apart.length && !relayed.length && !voteless.length) parts.push("All running nodes can reach a quorum.");

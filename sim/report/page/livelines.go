@@ -15,14 +15,25 @@ type Network interface {
 	CanLead(id string) bool       // it reaches a quorum directly
 	ReachesQuorum(id string) bool // directly or through another capital
 	CanRecord(id string) bool     // it reaches a quorum, which has a leader or may elect one
-	CutOff(id string) bool        // it runs, but broken lines keep it from recording
+	CutOff(id string) bool        // it runs, but broken or slow lines keep it from recording
+}
+
+// impairedNetwork is a [Network] that also knows its slow and lossy links.
+type impairedNetwork interface {
+	HasImpairedLink(id string) bool
+	IsNearLimit() bool // the quorum depends on links that are only just too slow
 }
 
 // liveLines is a [Network] by the places of the capitals. It is the zero value while all lines work.
 type liveLines struct {
 	broken                     [][2]int // from and to
 	canLead, canRecord, cutOff []int
+	impaired                   []int
+	isNearLimit                bool
 }
+
+// limitReach reports whether the lines decide who reaches a quorum.
+func (lines liveLines) limitReach() bool { return len(lines.broken) > 0 || len(lines.cutOff) > 0 }
 
 // SetNetwork tells the page which lines worked at a certain time.
 func (l *Live) SetNetwork(n Network, at time.Time) {
@@ -98,8 +109,16 @@ func (l *Live) linesOf(n Network) liveLines {
 			lines.cutOff = append(lines.cutOff, c)
 		}
 	}
-	if len(lines.broken) == 0 {
-		return liveLines{}
+	if !lines.limitReach() {
+		lines = liveLines{}
+	}
+	if links, ok := n.(impairedNetwork); ok {
+		lines.isNearLimit = links.IsNearLimit()
+		for c, capital := range l.capitals {
+			if links.HasImpairedLink(capital.ID) {
+				lines.impaired = append(lines.impaired, c)
+			}
+		}
 	}
 	return lines
 }

@@ -1,4 +1,4 @@
-// What the control panel keeps in sight: the votes that were not recorded, and the terms in force.
+// What the control panel keeps in sight: dropped moves, the votes that were not recorded, and the terms in force.
 
 import { h } from "../../../internal/web/dom.js";
 
@@ -20,7 +20,18 @@ export function standingOf(run) {
     const source = notBound ? `${agreement}; does not bind ${notBound}` : agreement;
     return h("li", {}, `${term}: ${value} `, h("span.sub", {}, `(${source})`));
   });
-  return [lost, terms.length > 0 && [h("h2", {}, "Terms in force"), h("ul", {}, terms)]];
+  const dropped = (run.reach.at(Infinity)?.set_aside ?? []).map((record) => droppedNotice(run, record));
+  return [dropped, lost, terms.length > 0 && [h("h2", {}, "Terms in force"), h("ul", {}, terms)]];
+}
+
+/**
+ * @param {Run} run
+ * @param {{capital: number, directory: string, moves: number}} record one that a node has set aside
+ */
+function droppedNotice(run, { capital, directory, moves }) {
+  const count = moves === 1 ? "1 move" : `${moves} moves`;
+  return h("p.lost", {}, `${run.name(capital)}'s node has set aside a record with ${count} that the cluster lacks. `,
+    h("span.sub", {}, `This notice stays until you move or delete that record's directory: ${directory}`));
 }
 
 /**

@@ -1405,6 +1405,7 @@
         const apart = run.capitals.flatMap((c, i) => !reach.record.includes(i) && !isAbsent(roles[i][0]) ? [c.name] : []);
         const relayed = run.capitals.flatMap((c, i) => run.votes(i, reach.t) && reach.record.includes(i) && !reach.majority.includes(i) ? [c.name] : []);
         if (reach.blocked) parts.push(reach.blocked);
+        else if (reach.near_limit) parts.push("The quorum depends on links that are near Raft's time limit.");
         else if (!reach.majority.length) parts.push(`No quorum: too few of the ${voters} voting nodes are connected. Moves cannot be committed.`);
         else if (!apart.length && !relayed.length && !voteless.length) parts.push("All running nodes can reach a quorum.");
         if (reach.majority.length && apart.length) parts.push(`${and(apart)} cannot reach a quorum.`);
@@ -7355,8 +7356,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const apart = run.capitals.filter((capital, c) => cutOff.has(c) && !down.includes(capital));
       const names = (list) => list.map((c) => c.name).join(", ");
       const sentences = [];
-      if (apart.length) sentences.push(`Separated by a network partition: ${names(apart)}.`);
-      const links = cutLinks(run, t12, apart);
+      const separated = apart.filter((capital) => run.linesAt(t12).some(({ from }) => run.capitals[from] === capital));
+      if (separated.length) sentences.push(`Separated by a network partition: ${names(separated)}.`);
+      const impaired = run.capitals.filter((_, c) => reach?.impaired?.includes(c));
+      if (impaired.length) sentences.push(`Slow or lossy links: ${names(impaired)}.`);
+      const links = cutLinks(run, t12, separated);
       if (links.length > MOST_LINKS) sentences.push(`${links.length} links are cut.`);
       else sentences.push(...links.map((ends) => `The link between ${ends} is cut.`));
       if (down.length === 1) sentences.push(`${down[0].name}'s node is down.`);
@@ -7368,6 +7372,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const leaderless = !tooFew && run.leader(t12) < 0 && run.linesAt(t12).length > 0;
       if (reach?.blocked) sentences.push("No leader can be elected, so moves cannot be committed.");
       else if (tooFew) sentences.push("Moves cannot be committed without a quorum.");
+      else if (reach?.near_limit) sentences.push("Moves may fail.");
       else if (apart.length && !reach.majority.length) sentences.push("No node can reach a quorum, so moves cannot be committed.");
       else if (leaderless) sentences.push("Broken links are preventing a leader election, so moves cannot be committed.");
       const text = sentences.join(" ");
@@ -7776,7 +7781,17 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const source = notBound ? `${agreement}; does not bind ${notBound}` : agreement;
       return h("li", {}, `${term}: ${value} `, h("span.sub", {}, `(${source})`));
     });
-    return [lost, terms.length > 0 && [h("h2", {}, "Terms in force"), h("ul", {}, terms)]];
+    const dropped = (run.reach.at(Infinity)?.set_aside ?? []).map((record) => droppedNotice(run, record));
+    return [dropped, lost, terms.length > 0 && [h("h2", {}, "Terms in force"), h("ul", {}, terms)]];
+  }
+  function droppedNotice(run, { capital, directory, moves }) {
+    const count2 = moves === 1 ? "1 move" : `${moves} moves`;
+    return h(
+      "p.lost",
+      {},
+      `${run.name(capital)}'s node has set aside a record with ${count2} that the cluster lacks. `,
+      h("span.sub", {}, `This notice stays until you move or delete that record's directory: ${directory}`)
+    );
   }
   function lostVotes(run) {
     const last = /* @__PURE__ */ new Map();
@@ -7950,7 +7965,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         role: run.roleAt(c, run.raftEnd),
         isDown: run.role[c].at(Infinity)[0] === DOWN,
         isIsolated: cutTo > 0 && cutTo === run.members(Infinity).length - 1,
-        hasBrokenLinks: broken.length > 0
+        hasLinkFaults: broken.length > 0 || Boolean(run.reach.at(Infinity)?.impaired?.includes(c))
       };
     }
     get isOff() {
@@ -7973,7 +7988,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       ];
     }
     faultRows() {
-      const { name, role, isDown, isIsolated, hasBrokenLinks } = this.node();
+      const { name, role, isDown, isIsolated, hasLinkFaults } = this.node();
       const fault = (label, applies) => {
         const verb = label.toLowerCase();
         return this.button("btn", label, applies, (key) => this.commands.run(key, { verb, subject: this.capital }));
@@ -7986,7 +8001,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
           fault("Crash", !isDown),
           fault("Restart", isDown),
           fault("Isolate", !isIsolated),
-          fault("Heal", hasBrokenLinks)
+          fault("Heal", hasLinkFaults)
         )
       ];
     }
