@@ -3,6 +3,7 @@
 import { h } from "../../../internal/web/dom.js";
 
 /** @import {Mark, Run, Terms} from "../../../internal/web/run/types.js" */
+/** @typedef {{capital: number, directory: string, moves: number}} SetAside a record with dropped moves */
 
 /** @type {Record<string, string>} */
 const VOTES = { consent: "consent to", object: "objection to", veto: "veto of", abstain: "abstention on" };
@@ -20,13 +21,15 @@ export function standingOf(run) {
     const source = notBound ? `${agreement}; does not bind ${notBound}` : agreement;
     return h("li", {}, `${term}: ${value} `, h("span.sub", {}, `(${source})`));
   });
-  const dropped = (run.reach.at(Infinity)?.set_aside ?? []).map((record) => droppedNotice(run, record));
+  /** @type {SetAside[]} */
+  const setAside = run.reach.at(Infinity)?.set_aside ?? [];
+  const dropped = setAside.map((record) => droppedNotice(run, record));
   return [dropped, lost, terms.length > 0 && [h("h2", {}, "Terms in force"), h("ul", {}, terms)]];
 }
 
 /**
  * @param {Run} run
- * @param {{capital: number, directory: string, moves: number}} record one that a node has set aside
+ * @param {SetAside} record
  */
 function droppedNotice(run, { capital, directory, moves }) {
   const count = moves === 1 ? "1 move" : `${moves} moves`;

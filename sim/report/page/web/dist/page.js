@@ -7781,7 +7781,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const source = notBound ? `${agreement}; does not bind ${notBound}` : agreement;
       return h("li", {}, `${term}: ${value} `, h("span.sub", {}, `(${source})`));
     });
-    const dropped = (run.reach.at(Infinity)?.set_aside ?? []).map((record) => droppedNotice(run, record));
+    const setAside = run.reach.at(Infinity)?.set_aside ?? [];
+    const dropped = setAside.map((record) => droppedNotice(run, record));
     return [dropped, lost, terms.length > 0 && [h("h2", {}, "Terms in force"), h("ul", {}, terms)]];
   }
   function droppedNotice(run, { capital, directory, moves }) {
