@@ -109,7 +109,7 @@ func verify(e *console.Env, c *cli.Context) error {
 		head += out.Own.text(out.Moves)
 		out.SkippedSeconds = host.SkippedIn(s.Configs).Seconds
 		if out.SkippedSeconds > 0 {
-			head += fmt.Sprintf("Your cluster's clocks are %s ahead because of \"parley skip\".\n", report.Ahead(out.SkippedSeconds))
+			head += fmt.Sprintf("Your cluster's clocks are %s ahead because of \"parley skip\" or a script.\n", report.Ahead(out.SkippedSeconds))
 		}
 	}
 	out.Valid, out.Proof = true, p

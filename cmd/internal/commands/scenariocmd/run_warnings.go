@@ -72,7 +72,10 @@ func printWarning(e *console.Env, file string, alike ...report.Warning) {
 		}
 		told = append(told, fmt.Sprintf("warning: %s: %s%s", where, same[0].Text, otherPlaces(same)))
 	}
-	e.PrintErr("%s\n    %s", strings.Join(told, "\n"), alike[0].Cure)
+	if alike[0].Cure != "" {
+		told = append(told, "    "+alike[0].Cure)
+	}
+	e.PrintErr("%s", strings.Join(told, "\n"))
 }
 
 // otherPlaces says where else the first of some warnings applies: " (also line 7 and line 9)". It can return "".

@@ -64,6 +64,9 @@ func TestScriptLeavesItsFaultsAndLostMoves(t *testing.T) {
 	if strings.Contains(output, "horizon") {
 		t.Errorf("the file has no horizon: %s", output)
 	}
+	if strings.Contains(output, `"expect"`) {
+		t.Errorf("following this advice would close the vote: %s", output)
+	}
 	m.Want(0, "plan truce", "consent not recorded")
 	m.Want(0, "record --keep "+m.w.Path("kept.yaml"), "3 moves and 1 fault", "outcome matches")
 	m.Want(0, "heal")

@@ -51,7 +51,7 @@ func TestSkipTellsTheLostVeto(t *testing.T) {
 	m.Want(2, "skip", "no plan or agreement has an upcoming deadline")
 	m.Want(0, "propose truce --as london")
 	m.Want(0, "skip 1d", "1 day ahead", "No deadlines passed")
-	m.Eventually(0, "status", `The clock is 1 day ahead because of "parley skip".`)
+	m.Eventually(0, "status", `The clock is 1 day ahead because of "parley skip" or a script.`)
 	m.Want(0, "record", "The clock advances.")
 	if log := m.Want(0, "log", "clock"); strings.Contains(log, "deadline") {
 		t.Errorf("nothing fell due, but the log has a deadline: %s", log)
