@@ -147,11 +147,16 @@ func openingsOf(r *sim.Report) (all []terms.Event, err error) {
 func (t *target) checkDeadlines(end terms.Instant) {
 	clock := terms.Move{Verb: terms.VerbClock, Capital: t.Config.Capital, Time: end.Add(margin)}
 	for _, e := range try(t.state.Clone(), clock).Events {
-		if e.Plan != "" && !t.isInFile(e.Plan) {
-			t.refuse("The run would skip past a deadline of %s, which is not in the file. "+
-				"Shorten the run, or first pass that deadline with %s, which closes a vote as it stands.",
-				e.Plan, t.Command("skip"))
+		if e.Plan == "" || t.isInFile(e.Plan) {
+			continue
 		}
+		effect := "closes the vote as it stands"
+		if t.state.Outline(e.Plan).Outcome == terms.Adopted {
+			effect = "can end the agreement"
+		}
+		t.refuse("The run would skip past a deadline of %s, which is not in the file. "+
+			`Shorten the script or its "horizon", or first pass that deadline with %s, which %s.`,
+			e.Plan, t.Command("skip"), effect)
 	}
 }
 

@@ -47,6 +47,9 @@ func TestScriptRefusalsChangeNothing(t *testing.T) {
 		t.Error("PARLEY_DATA has sent a run to the cluster")
 	}
 
+	m.wantRun(0, "script: [{propose: pause, lasts: 2d, by: [north, south, isle]}]", "ADOPTED")
+	m.wantRefusal(2, "script: [{at: day 4, say: hello, by: north}]", "deadline of pause", "can end the agreement")
+
 	m.Want(0, "cut north south")
 	m.wantRefusal(3, proposal, "parley heal")
 	m.w.Down("talks")
