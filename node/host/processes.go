@@ -358,6 +358,7 @@ func lostMajority(machines []Machine) []string {
 
 // howToRestoreWithout names the commands that continue the record without the given capitals' nodes.
 func (c *Conference) howToRestoreWithout(ids []string) string {
-	return fmt.Sprintf("run %s, then %s, and then %s",
+	return fmt.Sprintf("run %s, then %s, and then %s\n"+
+		"If you have a backup with later moves than that record, use it as the source, and add --force",
 		c.command("down", ""), c.command("restore", c.Folder, "--without", strings.Join(ids, ",")), c.command("up", ""))
 }

@@ -74,6 +74,13 @@ func restoreOne(c *Config, b *record.Backup, servers []node.RaftServer, r record
 	return replaced, rename(newFolder, folder)
 }
 
+// HasUnfinishedRestore reports whether an interrupted restore has left data that the next start may put in place.
+func (c *Config) HasUnfinishedRestore() bool {
+	folder := c.DataFolder()
+	return exists(filepath.Join(folder+restoringSuffix, ownerFile)) ||
+		exists(filepath.Join(folder, insideClearing)) || exists(filepath.Join(folder, insideMoving))
+}
+
 // finishRestore completes the work of restoreOne after a crash, or deletes what it has left.
 func finishRestore(folder string) error {
 	if _, err := replaceInside(folder); err != nil {

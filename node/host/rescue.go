@@ -70,7 +70,7 @@ func isRescued(folder string) bool {
 }
 
 // LacksData reports whether the capital has had a record, but has no data file now.
-func (c *Config) LacksData() bool { return c.wasFounded() && !hasData(c.DataFolder()) }
+func (c *Config) LacksData() bool { return c.WasFounded() && !hasData(c.DataFolder()) }
 
 // Rescued reports whether the capital has lost its data file while it ran, and has kept its record in
 // a snapshot. It is false again after the next start.

@@ -181,7 +181,7 @@ func (d *RestoreResult) write(all []*Config, servers []node.RaftServer, leftOut 
 	// The capitals that are left out lose their data first. So if Restore is interrupted, they
 	// cannot continue the old record while the others continue the restored one.
 	for _, c := range all {
-		_ = c.writeFounded() // a folder from the safe place lacks it; if it is read-only, the capital warns when it starts
+		_ = c.WriteFounded() // a folder from the safe place lacks it; if it is read-only, the capital warns when it starts
 		getsRecord := !slices.Contains(leftOut, c.Capital) && !slices.Contains(d.Expelled, c.Capital)
 		if err := c.noteSkip(d.skip); err != nil && getsRecord {
 			return fmt.Errorf("%s: %w", c.Capital, err)
