@@ -95,7 +95,7 @@ func (s *Session) RestoreText(n *host.Network) string {
 		steps = fmt.Sprintf(`stop all nodes, and restore them with --without %s; see "parley restore --help"`,
 			child.Quote(strings.Join(without, ",")))
 	}
-	return s.once(toRestore, when+", "+steps+".\n")
+	return s.once(toRestore, when+", "+steps+".\n"+ifBackupIsLater+"use it as the source, and add --force.\n")
 }
 
 // folderCommand returns "up" or "down" as a step of a restore, which always names its directory.
@@ -143,7 +143,8 @@ func NoCluster(folder string) error {
 			`To select an existing one, use --data DIR, PARLEY_DATA, "parley context", or --api and --identity`)
 	}
 	up := append([]string{"up", "north", "south", "isle"}, advice.Flag("data", folder)...)
-	return console.Usagef("directory \"%s\" does not exist.\nTo start a cluster there, run %s", folder, advice.Command(up...))
+	return console.Usagef("directory \"%s\" does not exist.\nTo start a cluster there, run %s\n%s",
+		folder, advice.Command(up...), LostClusterAdvice(folder))
 }
 
 // nextStep words the diagnosis of nodes that are not responding.
@@ -159,12 +160,10 @@ func (s *Session) nextStep(down []string) string {
 	case nodesFrozen:
 		return s.frozenAdvice(d.capitals)
 	case minorityMissing:
-		return fmt.Sprintf("Directories missing from %s: %s. Copy them back, and run %s", s.Folder, names, s.startCommand("restart"))
+		return fmt.Sprintf("Directories missing from %s: %s. Copy them back, and run %s.\n%s",
+			s.Folder, names, s.startCommand("restart"), s.RebuildAdvice("restart", d.capitals))
 	case quorumMissing:
-		return fmt.Sprintf("Directories missing from %s: %s. The other nodes cannot form a quorum. "+
-			"Copy the directories back, and run %s.\n"+
-			"If you have no copy, first run %s and %s",
-			s.Folder, names, s.startCommand("up"), s.folderCommand("down"), s.restoreCommand(d.capitals))
+		return s.lossAdvice(d.loss, s.survivingRecord())
 	}
 	step := "To start " + names + ", run " + s.startCommand("restart")
 	if s.hasRemoteNodes() {

@@ -1,6 +1,7 @@
 package connect
 
 import (
+	"cmp"
 	"context"
 	"net"
 	"path/filepath"
@@ -28,27 +29,32 @@ const (
 type diagnosis struct {
 	condition condition
 	capitals  []string
+	loss      *loss // only with quorumMissing
 }
 
 // diagnoseNodes finds out why some nodes are not responding. All commands take their next step from it.
 func (s *Session) diagnoseNodes(down []string) diagnosis {
 	missing := s.MissingDirectories()
+	if len(missing) > 0 {
+		l := s.findLoss(missing)
+		if l.blocksStart() {
+			return diagnosis{quorumMissing, missing, l}
+		}
+	}
 	frozen := console.Those(down, s.hasProcess)
 	lost := console.Those(missing, func(id string) bool { return slices.Contains(down, id) })
 	allCrashed := !slices.ContainsFunc(s.Configs, func(x *host.Config) bool { return !x.Crashed() })
 	switch {
-	case s.lacksQuorumWithout(missing):
-		return diagnosis{quorumMissing, missing}
 	case !allCrashed && s.isStopped():
 		return diagnosis{condition: stopped}
 	case s.isStopped(): // no node can say who the members are now
 		return diagnosis{condition: nodesDown}
 	case len(frozen) > 0:
-		return diagnosis{nodesFrozen, frozen}
+		return diagnosis{condition: nodesFrozen, capitals: frozen}
 	case len(lost) > 0:
-		return diagnosis{minorityMissing, lost}
+		return diagnosis{condition: minorityMissing, capitals: lost}
 	}
-	return diagnosis{nodesDown, down}
+	return diagnosis{condition: nodesDown, capitals: down}
 }
 
 func (s *Session) hasProcess(id string) bool { return PIDOf(s.Configs, id) != 0 }
@@ -88,8 +94,9 @@ func (s *Session) MissingDirectories() []string {
 	}
 	missing := console.Those(conference.Missing(), func(id string) bool { return slices.Contains(s.idleNodes(), id) })
 	for _, x := range s.membersWithAddresses() {
-		isAdmitted := conference.Charter.Capital(x.ID) == nil
-		if isAdmitted && s.configOf(x.ID) == nil && s.isIdle(host.Peer{Capital: x.ID, API: x.Address}) {
+		address, isPeer := s.Config.RaftAddress(x.ID) // the record can have an older address
+		isChecked := isPeer && conference.Charter.Capital(x.ID) != nil
+		if !isChecked && s.configOf(x.ID) == nil && s.isIdle(host.Peer{Capital: x.ID, API: cmp.Or(address, x.Address)}) {
 			missing = append(missing, x.ID)
 		}
 	}
@@ -158,6 +165,7 @@ func SessionOf(c *host.Conference) (*Session, error) {
 	}
 	s := &Session{Client: client, Config: c.Configs[0], Configs: c.Configs, Folder: c.Folder, Given: c.Folder}
 	s.choice.Cluster = advice.Flag("data", c.Folder)
+	s.addAdmittedPeers()
 	return s, nil
 }
 
@@ -176,7 +184,12 @@ func (s *Session) WhyCannotStart(ctx context.Context) string {
 			return "The links cannot be healed yet. " + s.DownAdvice(frozen...)
 		}
 	}
-	absent := append(s.MissingDirectories(), frozen...)
+	missing := s.MissingDirectories()
+	why := s.whyLossBlocksStart(missing)
+	if why != "" || len(frozen) == 0 {
+		return why
+	}
+	absent := slices.Concat(missing, frozen)
 	if !s.lacksQuorumWithout(absent) {
 		return ""
 	}

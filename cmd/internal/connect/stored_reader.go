@@ -61,6 +61,16 @@ func (s *Session) pageFrom(ctx context.Context, from uint64, consistency node.Co
 	return api.Page{Entries: entries[min(from-1, uint64(len(entries))):]}, ctx.Err()
 }
 
+// FetchBackup returns a backup from a node or, when reading from disk, of the stored record.
+func (s *Session) FetchBackup(ctx context.Context, id string, consistency node.Consistency) ([]byte, error) {
+	if s.fromDisk == nil {
+		return s.Client.FetchBackup(ctx, id, consistency)
+	}
+	var content bytes.Buffer
+	err := s.fromDisk.Write(&content)
+	return content.Bytes(), err
+}
+
 // Network finds out who reaches whom. It is empty when reading from disk, because a stopped cluster is not a fault.
 func (s *Session) Network(ctx context.Context) *host.Network {
 	if s.fromDisk != nil {

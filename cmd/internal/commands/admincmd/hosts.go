@@ -29,8 +29,8 @@ clients. Without listen=, a node listens on its host if that is an IP
 address, and otherwise on all addresses.`
 
 // readHosts returns the addresses of each capital from a hosts file: see hostsHelp. Without a file,
-// it returns free ports of this machine.
-func readHosts(file string, charter *terms.Charter) (map[string]host.Location, error) {
+// it returns free ports of this machine. The file may list the optional capitals, or leave them out.
+func readHosts(file string, charter *terms.Charter, optional ...string) (map[string]host.Location, error) {
 	ids := console.CapitalIDs(charter)
 	if file == "" {
 		return host.Loopback(ids)
@@ -43,11 +43,11 @@ func readHosts(file string, charter *terms.Charter) (map[string]host.Location, e
 	if err != nil {
 		return nil, console.Usagef("--hosts: %s: %v", file, err)
 	}
-	return parseHosts(file, saved.Text, ids)
+	return parseHosts(file, saved.Text, ids, optional...)
 }
 
 // parseHosts reads a hosts file: one line for each capital. The error lists all wrong lines.
-func parseHosts(file, text string, capitals []string) (map[string]host.Location, error) {
+func parseHosts(file, text string, capitals []string, optional ...string) (map[string]host.Location, error) {
 	places := map[string]host.Location{}
 	taken := map[string]string{} // the capital at each address
 	var wrong []error
@@ -86,7 +86,7 @@ func parseHosts(file, text string, capitals []string) (map[string]host.Location,
 		}
 	}
 	for _, id := range capitals {
-		if _, there := places[id]; !there {
+		if _, there := places[id]; !there && !slices.Contains(optional, id) {
 			wrong = append(wrong, fmt.Errorf("%s: missing entry for %s", file, id))
 		}
 	}

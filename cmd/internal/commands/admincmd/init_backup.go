@@ -3,6 +3,7 @@ package admincmd
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -37,14 +38,24 @@ func initFromBackup(e *console.Env, c *cli.Context, file, folder string) error {
 		return console.Usagef("init: the record in %s does not begin with an initial configuration; use another backup", file)
 	}
 	admitted := slices.DeleteFunc(b.State.Members(), func(x terms.Capital) bool { return founding.Capital(x.ID) != nil })
-	places, err := readHosts(c.String("hosts"), &terms.Charter{Capitals: slices.Concat(founding.Capitals, admitted)})
+	expelled := console.Those(console.CapitalIDs(b.State.Charter()), b.State.IsExpelled)
+	places, err := readHosts(c.String("hosts"), b.State.Charter(), expelled...)
 	if err != nil {
 		return err
 	}
+	unplaced := console.Those(expelled, func(id string) bool { return places[id].Raft.Listen == "" })
+	placeholders, err := host.Loopback(unplaced) // a new cluster needs an address for each founder
+	if err != nil {
+		return err
+	}
+	maps.Copy(places, placeholders)
 	scenario, _ := keep.Public(&scenarios.Scenario{Charter: *founding})
 	made, err := host.CreateConference(folder, founding, []byte(scenario), places, c.Bool("chaos"))
 	if err == nil {
 		made, err = addAdmitted(made, admitted, places)
+	}
+	if err == nil {
+		made, err = prepareForRestore(made, unplaced)
 	}
 	if err == nil && c.String("hosts") == "" { // as in a cluster from parley up
 		err = made.AllowFaults()
@@ -52,10 +63,34 @@ func initFromBackup(e *console.Env, c *cli.Context, file, folder string) error {
 	if err != nil {
 		return err
 	}
+	getPlans := "add --from SCENARIO when you propose one"
+	if c.String("hosts") == "" {
+		getPlans = "start the cluster with " + advice.CommandOn("up", "SCENARIO", advice.Flag("data", folder)...)
+	}
 	return e.Print("Created %s with directories for %s\n\n%s\n"+
-		"They have no record yet, and their signing keys are new.\nCopy each member's old signing.key to its directory, and then run:\n  %s\n",
+		"They have no record yet, and their signing keys are new.\nCopy each member's old signing.key to its directory, and then run:\n  %s\n\n"+
+		"A backup does not contain a scenario's unproposed plans. To get them back after\n"+
+		"the restore, %s.\n",
 		folder, text.Count(len(made.Configs), "capital"), directoryTable(made, folder),
-		advice.LineOn("restore", file, advice.Flag("data", folder)...))
+		advice.LineOn("restore", file, advice.Flag("data", folder)...), getPlans)
+}
+
+// prepareForRestore keeps the nodes of new directories from creating an empty cluster.
+// It removes the directories and addresses of the unplaced capitals.
+func prepareForRestore(made *host.Conference, unplaced []string) (*host.Conference, error) {
+	for _, config := range made.Configs {
+		var err error
+		if slices.Contains(unplaced, config.Capital) {
+			err = os.RemoveAll(config.Folder())
+		} else {
+			config.Peers = slices.DeleteFunc(config.Peers, func(p host.Peer) bool { return slices.Contains(unplaced, p.Capital) })
+			err = cmp.Or(config.WriteFounded(), config.Save(config.Folder()))
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return host.OpenConference(made.Folder)
 }
 
 // addAdmitted adds directories to a new cluster. All nodes get the new addresses, because the record has the old ones.

@@ -3,8 +3,6 @@ package admincmd
 import (
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -73,20 +71,10 @@ func capitalsToRestore(e *console.Env, c *cli.Context) ([]*host.Config, error) {
 		return nil, err
 	}
 	configs, err := host.Configs(who.Data)
-	if err != nil && !hasNodeDirectory(who.Data) && host.CheckReadable(who.Data) == nil {
+	if err != nil && !connect.HasNodeDirectory(who.Data) && host.CheckReadable(who.Data) == nil {
 		return nil, console.Usagef("restore: %v.\n%s", err, stepsToNewCluster(e, c.Args().First(), who.Data))
 	}
 	return configs, err
-}
-
-// hasNodeDirectory reports whether a folder is a node's directory, or may have one. A cluster's directory can have lost them all.
-func hasNodeDirectory(folder string) bool {
-	files, err := os.ReadDir(folder)
-	isNode := func(f os.DirEntry) bool {
-		inside := filepath.Join(folder, f.Name())
-		return f.Name() == host.ConfigFile || exists(filepath.Join(inside, host.ConfigFile)) || host.CheckReadable(inside) != nil
-	}
-	return host.IsConference(folder) && (err != nil || slices.ContainsFunc(files, isNode))
 }
 
 // missingTarget returns the error for a restore without --data. A restore replaces records, so it only suggests a target.
@@ -144,6 +132,7 @@ func restore(e *console.Env, c *cli.Context) error {
 		e.PrintErr("parley: %s", text)
 	}
 	if done.Record != nil {
+		warnIfCannotStart(e, c, done.Record, configs, without)
 		warnOfOverdue(e, done.Record.State, configs)
 	}
 	out := RestoreResult{File: done.From, BackupInfo: done.Info, NewHistory: done.History, Without: without, Expelled: done.Expelled,

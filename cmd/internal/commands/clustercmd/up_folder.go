@@ -48,7 +48,8 @@ func conference(ctx context.Context, e *console.Env, c *cli.Context) (*host.Conf
 			"or restart an existing cluster with --data DIR")
 	case s == nil && !host.IsConference(folder):
 		return nil, nil, console.Usagef("up: no cluster found in %s.\n"+
-			`To create one, specify capital names or a scenario (see "parley scenarios")`, folder)
+			`To create one, specify capital names or a scenario (see "parley scenarios").`+"\n%s",
+			folder, connect.LostClusterAdvice(folder))
 	}
 	if s != nil {
 		if folder == "" && c.Bool("dev") {
@@ -80,6 +81,7 @@ func conference(ctx context.Context, e *console.Env, c *cli.Context) (*host.Conf
 		}
 	}
 	conference, err := host.OpenConference(folder)
+	err = connect.WithLostClusterAdvice(err, folder)
 	if err == nil && c.NArg() > 1 {
 		err = launch.CheckResume(conference, s, c.IsSet)
 		s = nil // the cluster keeps its own scenario

@@ -49,6 +49,16 @@ func checkStart(ctx context.Context, c *host.Conference) (wasRunning bool, err e
 	return wasRunning, nil
 }
 
+func rebuildLost(e *console.Env, c *host.Conference) error {
+	s, err := connect.SessionOf(c)
+	if err != nil {
+		return err
+	}
+	defer s.Close()
+	launch.RebuildLost(e, s, c)
+	return nil
+}
+
 // start starts the nodes that are not running. With --dev, they run in this process.
 func start(ctx context.Context, e *console.Env, c *cli.Context, conference *host.Conference, background bool) (capitals, error) {
 	if !c.Bool("dev") {

@@ -108,6 +108,11 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 		return cmp.Or(notAllowed, err)
 	}
 	charter := connect.WithCapitalsOf(*known, s.Configs) // while all are down, it has only the founders
+	if kind == scenarios.FaultRestart && c.NArg() > 0 {  // a restart can name an admitted capital whose directory is lost
+		for _, id := range s.MissingDirectories() {
+			charter = connect.WithCapitalsOf(*charter, []*host.Config{{Capital: id}})
+		}
+	}
 	f, err := clusterFault(e, c, charter)
 	if err != nil || notAllowed != nil {
 		return cmp.Or(err, notAllowed)

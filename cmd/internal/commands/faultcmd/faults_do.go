@@ -48,11 +48,16 @@ func (p partlyDone) Unwrap() error { return p.error }
 // crashOrRestart carries out a fault of machines, and returns what it did.
 func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session,
 	conference *host.Conference, f *scenarios.Fault) (string, error) {
+	var rebuilt []string
+	if f.Kind == scenarios.FaultRestart {
+		rebuilt = launch.RebuildLost(e, s, conference, f.Capitals...)
+	}
 	st := s.Status(ctx, nil, node.Local)
 	ids := f.Capitals
 	if len(ids) == 0 {
 		ids = st.Network.Down
 	}
+	ids = slices.Concat(ids, console.Those(rebuilt, func(id string) bool { return !slices.Contains(ids, id) }))
 	var configs []*host.Config
 	var skipped []error
 	var missing []string

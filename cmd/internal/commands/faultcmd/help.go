@@ -6,7 +6,8 @@ import "github.com/parley-sim/parley/scenarios"
 var purposes = map[scenarios.FaultKind]string{
 	scenarios.FaultCrash: "Kills the given capitals' nodes. Their data is kept.\n",
 	scenarios.FaultRestart: "Restarts the given nodes, or all nodes that are down. An expelled capital's\n" +
-		"node is restarted only if you specify it.\n",
+		"node is restarted only if you specify it. A lost node directory is rebuilt if\n" +
+		"you put its key back at DIR/CAPITAL/signing.key.\n",
 	scenarios.FaultIsolate: "Cuts all links to and from the given nodes, which keep running.\n",
 	scenarios.FaultCut:     "Cuts the link between two nodes in both directions.\n",
 	scenarios.FaultPartition: "Splits the network into sides that cannot reach each other. Each SIDE is a\n" +
