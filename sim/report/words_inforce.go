@@ -18,7 +18,7 @@ const mostContradictions = 10
 // record, which has the indexes. Like [Words.Book], it is for Parley's own packages.
 func (w Words) TermsInForce(plans []terms.PlanView) inforce.Told {
 	w = w.withZone()
-	t := inforce.Told{Table: w.tableOf(plans)}
+	t := inforce.Told{Table: w.tableOf(plans), Agenda: w.charter.Terms}
 	capitals := each(w.charter.Capitals, func(c terms.Capital) string { return c.ID })
 	notBound := map[string]string{}
 	for i := range plans {

@@ -14,6 +14,8 @@ type Told struct {
 	Table
 	Cells []Cells  // one for each row
 	Notes []string // about the contradictions
+
+	Agenda []terms.Term // has the titles by which the printed rows are sorted
 }
 
 // Cells is a row in words.
@@ -51,7 +53,8 @@ func (t Told) Print(p *text.Page) {
 	const indexColumn = 3
 	hasIndexes := slices.ContainsFunc(t.Cells, func(c Cells) bool { return c.Index > 0 })
 	lines := [][]string{{"TERM", "VALUE", "AGREEMENT", "INDEX", "UNTIL"}}
-	for _, c := range t.Cells {
+	for _, i := range t.printedOrder() {
+		c := t.Cells[i]
 		index := "?"
 		if c.Index > 0 {
 			index = fmt.Sprint(c.Index)
