@@ -30,7 +30,7 @@ func PlansToTell(s *scenarios.Scenario, r *sim.Report) []string {
 	}
 	var tried []terms.PlanView
 	for _, v := range r.Plans {
-		isNeverCommitted := v.Version == 0 && account.AbsenceIn(r.Timeline, v.ID) == account.NeverCommitted
+		isNeverCommitted := wasNeverCommitted(r, &v)
 		if isNeverCommitted {
 			ids = append(ids, v.ID)
 		}
