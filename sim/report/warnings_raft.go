@@ -13,15 +13,21 @@ import (
 // looks every one to two seconds whether it has heard nothing for a second.
 const followerPatience = 3 * time.Second
 
-// ofShortIsolations warns a file that tests elections of each isolation that may be over before a follower notices it.
-func (w warner) ofShortIsolations(r *sim.Report) (all []Warning) {
+// badLinks are the faults that act only on the messages that are sent while they last.
+var badLinks = []scenarios.FaultKind{scenarios.FaultCut, scenarios.FaultHold, scenarios.FaultSlow, scenarios.FaultDrop}
+
+// ofShortFaults warns of faults that may be over before a follower notices them: of an isolation if the file tests
+// elections, and of a bad link that no move has tried if the file has any expectation about Raft.
+func (w warner) ofShortFaults(r *sim.Report) (all []Warning) {
 	expected := &scenarios.Expectation{All: w.scenario.Expect}
-	if r.On != string(sim.Virtual) || !slices.ContainsFunc(expected.Leaves(), testsTimers) {
+	if r.On != string(sim.Virtual) || !expected.AboutNodes() {
 		return nil
 	}
+	hasTimerTest := slices.ContainsFunc(expected.Leaves(), testsTimers)
 	for i := range r.Timeline {
 		it := &r.Timeline[i]
-		if !isPlayedFault(it, scenarios.FaultIsolate, scenarios.FaultPartition) {
+		isTestedIsolation := hasTimerTest && isPlayedFault(it, scenarios.FaultIsolate, scenarios.FaultPartition)
+		if !isTestedIsolation && !isPlayedFault(it, badLinks...) {
 			continue
 		}
 		end, isQuiet := quietUntil(r, i)
@@ -50,16 +56,21 @@ func isPlayedFault(it *sim.Item, kinds ...scenarios.FaultKind) bool {
 }
 
 // quietUntil returns a Raft time by which the fault at a place of the timeline is over.
-// It returns false if an election or a "timeout" comes first, or if a repair may have ended only a part of the fault.
+// It returns false if an election or a "timeout" comes first, if a move tries a bad link, or if a repair may have ended
+// only a part of the fault.
 func quietUntil(r *sim.Report, place int) (time.Duration, bool) {
 	begin := &r.Timeline[place]
 	for _, it := range r.Timeline[place+1:] {
 		switch {
 		case it.Kind == sim.ItemElection, isPlayedFault(&it, scenarios.FaultTimeout):
 			return 0, false
-		case isPlayedFault(&it, scenarios.FaultHeal):
+		case it.Move != nil && isPlayedFault(begin, badLinks...):
+			return 0, false
+		case isPlayedFault(&it, scenarios.FaultRelease) && begin.Fault.Kind == scenarios.FaultHold,
+			isPlayedFault(&it, scenarios.FaultHeal):
 			hasAllNodes := it.Fault.Capitals == nil || slices.Equal(it.Fault.Capitals, begin.Fault.Capitals)
-			isWhole := it.Fault.Links == nil && hasAllNodes
+			hasSameLinks := it.Fault.Links != nil && slices.Equal(it.Fault.Links, begin.Fault.Links)
+			isWhole := it.Fault.Links == nil && hasAllNodes || hasSameLinks
 			return it.RaftAt, isWhole || it.Pos == begin.Pos
 		}
 	}
