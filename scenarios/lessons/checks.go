@@ -1,6 +1,10 @@
 package lessons
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+	"time"
+)
 
 // Test is a check as data: which runs are played, and what must be true in each of them.
 type Test struct {
@@ -55,8 +59,20 @@ func (w *Words) UnmarshalYAML(read func(any) error) error {
 	if !isList {
 		list = []any{value}
 	}
+	if slices.ContainsFunc(list, isDate) { // a date stays as it is written, because a scenario has its own time zone
+		*w = make(Words, 1)
+		if isList {
+			return read((*[]string)(w))
+		}
+		return read(&(*w)[0])
+	}
 	for _, word := range list {
 		*w = append(*w, fmt.Sprint(word))
 	}
 	return nil
+}
+
+func isDate(value any) bool {
+	_, is := value.(time.Time)
+	return is
 }

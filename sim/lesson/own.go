@@ -15,9 +15,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/lessons"
+	"github.com/parley-sim/parley/sim/internal/teaching/steptime"
 )
 
 // New writes a small exercise into a new folder. A teacher begins her own exercise from it.
@@ -109,8 +109,8 @@ func checkNames(l *lessons.Lesson) error {
 	}
 	for _, r := range l.StepRules {
 		for _, at := range r.At {
-			if _, err := terms.ParseDuration(at); err != nil {
-				return fmt.Errorf(`%s: invalid "at" in "steps" (expected a time such as 1d12h): %w`, lessons.File, err)
+			if _, err := steptime.Read(s, at); err != nil {
+				return fmt.Errorf(`%s: invalid "at" in "steps" (expected a time such as day 2 or 1d12h): %w`, lessons.File, err)
 			}
 		}
 		for _, id := range r.By {

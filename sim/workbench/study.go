@@ -130,7 +130,8 @@ func (c *Conference) amendments(l *lessons.Lesson, plan string, values map[strin
 		}
 		by := slices.Concat(r.By, c.s.Charter.Procedure(c.s.Plan(plan).Draft.Procedure).Amenders, []string{proposal.Capital})[0]
 		for _, at := range slices.Concat(r.At, []string{(last + terms.Hour).String(), last.String()}) {
-			step := fmt.Sprintf("{at: %s, amend: %s, by: %s, set: {%s}}", at, scenarios.WriteText(plan), scenarios.WriteText(by), set)
+			step := fmt.Sprintf("{at: %s, amend: %s, by: %s, set: {%s}}",
+				scenarios.WriteText(at), scenarios.WriteText(plan), scenarios.WriteText(by), set)
 			all = append(all, []scenarios.Edit{{Path: []string{"script", strconv.Itoa(len(c.s.Script))}, Values: []string{step}}})
 		}
 	}

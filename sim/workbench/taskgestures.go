@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim/internal/explain/faultfile"
+	"github.com/parley-sim/parley/sim/internal/teaching/steptime"
 )
 
 // This file tells which gestures an exercise offers. Outside of one, all are offered.
@@ -130,7 +131,7 @@ func (q *question) atTaskTimes(g faultfile.Gesture, other terms.Duration) []faul
 	all := []faultfile.Gesture{g}
 	for _, rule := range q.taskRules() {
 		for _, word := range rule.At {
-			if at, err := terms.ParseDuration(word); err == nil && !q.hasFaultAt(&rule, at) {
+			if at, err := steptime.Read(q.s, word); err == nil && !q.hasFaultAt(&rule, at) {
 				g.At = at
 				all = append(all, g)
 			}

@@ -32,7 +32,7 @@ parts: [script]
 # Optional, if "parts" includes script: the steps that students may add, change
 # or remove. Omit it to allow all steps. Each entry can have:
 #   do            the moves or faults
-#   by, at, plan  the capitals, time and plan
+#   by, at, plan  the capitals, time (as in a scenario, such as day 2) and plan
 #   if, when      true or false: whether the step has that kind of condition
 #   most          the maximum number of such steps; faults of the same kind at
 #                 the same time count as one
