@@ -40,6 +40,8 @@ func quorumAndLeader(n *host.Network) string {
 	switch {
 	case len(n.Running) == 0:
 		return "No nodes are running. Moves cannot be committed.\n"
+	case len(n.Voters) == 0:
+		return "No running node has the record yet. Moves cannot be committed.\n"
 	case n.IsNearLimit():
 		return "The quorum (" + needed + ") depends on links that are near Raft's time limit. Moves may fail.\n"
 	case !n.HasQuorum():
