@@ -95,7 +95,7 @@ func (s *State) moveOnStep(m *Move) *refusal {
 	if !known {
 		return refuse(RefusedUnknown, "obligation %.64q not found in any proposed plan", stepID(m.Step))
 	}
-	p := s.plans[at.plan]
+	p := s.editAt(at.plan)
 	if m.Plan != "" && m.Plan != p.ID {
 		return refuse(RefusedUnknown, "obligation %s belongs to plan %s, not %.64s", m.Step, planID(p.ID), m.Plan)
 	}

@@ -2,6 +2,7 @@ package terms
 
 import (
 	"crypto/ed25519"
+	"fmt"
 	"strings"
 	"testing"
 )
@@ -88,5 +89,32 @@ func TestHistoryIsSigned(t *testing.T) {
 	sameDigest, sameBytes := a.Digest() == b.Digest(), string(Encode(a.AsSubmission().signed)) == string(Encode(b.AsSubmission().signed))
 	if !sameDigest || sameBytes {
 		t.Errorf("two moves that differ only in their history: same digest %t, want true; same signed bytes %t, want false", sameDigest, sameBytes)
+	}
+}
+
+// TestRestoreKeepsStaleHash pins the hashes of 0.18.0 after votes have closed during a restore: see State.beginHistory.
+func TestRestoreKeepsStaleHash(t *testing.T) {
+	s := newState(sampleCharter)
+	later := s.Now() + Instant(Day)
+	var hashes []string
+	for _, m := range []Move{
+		{Verb: VerbPropose, Time: s.Now(), Plan: "p", Draft: &Draft{Procedure: "staged"}},
+		{Verb: VerbPropose, Time: s.Now(), Plan: "q", Draft: &Draft{Procedure: "staged"}},
+		{Verb: VerbPropose, Time: s.Now(), Plan: "r", Draft: &Draft{Procedure: "closing"}},
+		{Verb: VerbHistory, Time: later, Conference: sampleCharter.Conference, History: secondHistory},
+		{Verb: VerbClock, Time: later},              // renews the hash of r, which was adopted
+		{Verb: VerbPropose, Time: later, Plan: "p"}, // is malformed, but renews the hash of p
+		{Verb: VerbLeave, Time: later},              // renews the hash of q
+	} {
+		m.Capital, m.Number = "a", s.LastNumber("a")+1
+		s.Apply(&m)
+		hashes = append(hashes, fmt.Sprintf("%.4x", s.Hash()))
+		if m.Verb == VerbClock && s.find("p").keptHash == s.find("p").hash() {
+			t.Error("the hash of p is not stale")
+		}
+	}
+	const want = "7847bba7 bb802bec 0c151f44 96cc84cc a06eccf3 1431a261 f6a581ab"
+	if got := strings.Join(hashes, " "); got != want {
+		t.Errorf("got the hashes %s, want %s", got, want)
 	}
 }

@@ -72,7 +72,7 @@ func (s *State) answerReports(m *Move) *refusal {
 			`the verb %q needs either "step" (an obligation id) or "incident" (the exact text of the accusation)`, m.Verb)
 	}
 	var known, decided, unverified, answered bool
-	for _, p := range s.plans {
+	for _, p := range s.active { // a plan with reports is never dormant
 		if p.Agreement == nil || m.Plan != "" && p.ID != m.Plan {
 			continue
 		}
