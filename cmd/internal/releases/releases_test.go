@@ -41,6 +41,7 @@ func TestReleases(t *testing.T) {
 		t.Run("mixed", func(t *testing.T) { testMixedWithLatest(t, release(t, latest), present) })
 	}
 	t.Run("voters", func(t *testing.T) { testVoters(t, release(t, "271806c2"), present) })
+	t.Run("long record", func(t *testing.T) { testLongRecord(t, release(t, "b88ef008"), present) })
 	for _, line := range all {
 		commit, promise, _ := strings.Cut(line, " ")
 		t.Run(commit, func(t *testing.T) {
