@@ -59,7 +59,8 @@ func (c command) run(b *testing.B, program string) cost {
 
 // BenchmarkCommands measures whole commands on large scenarios, in processor time. Where a case has
 // a smaller command beside it, x-time and x-page say how many times as much the larger one takes. If
-// PARLEY_BASELINE is the full path of another parley, x-faster compares with that one.
+// PARLEY_BASELINE is the full path of another parley, x-faster compares with that one, and x-memory
+// is the share of its memory.
 func BenchmarkCommands(b *testing.B) {
 	program := filepath.Join(b.TempDir(), "parley.exe") // Windows needs the ending, and other systems ignore it
 	if out, err := exec.Command("go", "build", "-o", program, "../cmd/parley").CombinedOutput(); err != nil {
@@ -69,6 +70,7 @@ func BenchmarkCommands(b *testing.B) {
 	bargainers := func(args string, articles, parties int) command {
 		return command{args, grown.Sheet{Articles: articles, Parties: parties, Drafts: 1, Bargains: true}.Scenario()}
 	}
+	long := func(l grown.Long) command { return command{"run", l.Scenario()} }
 	_, month, err := scenarios.Open("one-month-truce")
 	if err != nil {
 		b.Fatal(err)
@@ -104,6 +106,11 @@ func BenchmarkCommands(b *testing.B) {
 		{name: "stress/capitals=50", large: command{"stress", grown.Troubled()}},
 		{name: "sweep/one-month-truce", large: command{"sweep --direct --runs 20000", month}},
 		{"direct/plans=300:30", command{direct, grown.Scenario(grown.Plans, 300)}, command{direct, grown.Scenario(grown.Plans, 30)}},
+		{"long/log=1000:100", long(grown.Long{Plans: 1000}), long(grown.Long{Plans: 100})},
+		{"long/replace=1000:100", long(grown.Long{Plans: 1000, Replaces: true}), long(grown.Long{Plans: 100, Replaces: true})},
+		{name: "long/lost=300", large: long(grown.Long{Plans: 300, LosesQuorum: true})},
+		{name: "long/page=100", large: command{"view --no-open --html page.html", grown.Long{Plans: 100}.Scenario()}},
+		{name: "long/why=100", large: command{"why", grown.Long{Plans: 100}.Scenario()}},
 		{"bargainers/articles=280:28", bargainers(direct, 280, 5), bargainers(direct, 28, 5)},
 		{"bargainers/parties=50:5", bargainers(direct, 28, 50), bargainers(direct, 28, 5)},
 		{"run/duties=800:80", command{"run", grown.Scenario(grown.Duties, 800)}, command{"run", grown.Scenario(grown.Duties, 80)}},
@@ -124,7 +131,8 @@ func BenchmarkCommands(b *testing.B) {
 			n := float64(b.N)
 			b.ReportMetric(0, "ns/op") // the time on the clock says little: it includes the other commands
 			for unit, x := range map[string][2]float64{"cpu-s": {large.seconds, n}, "MB": {large.memory, n}, "page-MB": {large.page, n},
-				"x-time": {large.seconds, small.seconds}, "x-page": {large.page, small.page}, "x-faster": {old.seconds, large.seconds}} {
+				"x-time": {large.seconds, small.seconds}, "x-page": {large.page, small.page}, "x-faster": {old.seconds, large.seconds},
+				"x-memory": {large.memory, old.memory}} {
 				if x[0] > 0 && x[1] > 0 {
 					b.ReportMetric(x[0]/x[1], unit)
 				}

@@ -3,6 +3,7 @@ package contrast_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"reflect"
 	"slices"
 	"testing"
 
@@ -11,6 +12,7 @@ import (
 	"github.com/parley-sim/parley/sim/internal/explain/account"
 	"github.com/parley-sim/parley/sim/internal/explain/contrast"
 	"github.com/parley-sim/parley/sim/internal/testing/depth"
+	"github.com/parley-sim/parley/sim/internal/testing/grown"
 )
 
 // reactingStory returns a file in which no capital makes the same move twice, and a fault to append to it.
@@ -115,4 +117,17 @@ func hasRemark(run *sim.Report, m *terms.Move, c *contrast.Cell) bool {
 		return slices.ContainsFunc(run.Waits, func(w sim.Wait) bool { return w.Capital == m.Capital && w.Verb == m.Verb })
 	}
 	return true
+}
+
+func TestOnePairingServesAllPlans(t *testing.T) {
+	for _, l := range []grown.Long{{Plans: 15, Replaces: true}, {Plans: 15, LosesQuorum: true}} {
+		changed := play(t, string(l.Scenario()))
+		base := account.RunOf(changed.Scenario, changed).Faultless()
+		contrastOf := contrast.OfEach(base, changed)
+		for _, v := range changed.Plans {
+			if !reflect.DeepEqual(contrastOf(v.ID), contrast.Of(base, changed, v.ID)) {
+				t.Errorf("%+v: the contrast of %s depends on the plans before it", l, v.ID)
+			}
+		}
+	}
 }
