@@ -1,3 +1,19 @@
+// Package sim plays a scenario, and reports what was agreed and why. Read a file with [scenarios.Parse], and pass
+// the result to [Play]. The [Report] has the record, the outcome of each plan and the result of each expectation.
+// To print it, use package report.
+//
+// After each event, the runner usually waits until the machines are idle. Then it asks the policies of the
+// capitals for their moves.
+//
+// A run has two clocks. Scenario time is the date and time in the negotiation. Raft time is the
+// time that the machines take, for example to elect a leader.
+//
+// The machines are real hashicorp/raft nodes. They run in this process on a simulated network
+// (package network), in virtual time (package bubble) or in real time. Or each machine is a process
+// of its own (package cluster). A run can also do without machines: see [Direct]. Package check
+// checks each run that [Play] finishes. Only the state machine in node/terms decides what is
+// agreed.
+//
 // # The parts of the runner
 //
 // play.go begins a run. runner.go has its loop, and lists its parts. Each part is an unexported type, in the file
