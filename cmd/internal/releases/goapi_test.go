@@ -15,7 +15,21 @@ import (
 // apiChanges returns the lines of a release's Go API that no longer hold, and the new ones.
 func apiChanges(was, is goAPI) (broken, added []string) {
 	then, now := was.resolved(is), is.resolved(is)
-	return missing(then, now), missing(now, then)
+	added = missing(now, then)
+	maps.Copy(now, is.byImportPath().resolved(is))
+	return missing(then, now), added
+}
+
+// byImportPath begins each line with a full import path, like the lines of a type without a public name.
+// So those lines still hold after the type has got a public name.
+func (api goAPI) byImportPath() goAPI {
+	lines := offer{}
+	for line := range api.Lines {
+		if strings.HasPrefix(line, ".") {
+			lines[module+line[1:]] = true
+		}
+	}
+	return goAPI{Lines: lines, Aliases: api.Aliases}
 }
 
 var qualifiedName = regexp.MustCompile(regexp.QuoteMeta(module) + `[\w/]*\.\w+`)
@@ -73,13 +87,14 @@ func Check(p Plan) {}
 const Limit = 3
 `
 
-// apiOf returns the API of a module with the packages top and model.
-func apiOf(t *testing.T, top, model string) goAPI {
+// apiOf returns the API of a module with the packages top, model and internal/parts.
+func apiOf(t *testing.T, top, model string, parts ...string) goAPI {
 	dir := t.TempDir()
 	check(t, os.CopyFS(dir, fstest.MapFS{
-		"go.mod":         {Data: []byte("module " + module + "\ngo 1.26\n")},
-		"top/top.go":     {Data: []byte("package top\n" + top)},
-		"model/model.go": {Data: []byte("package model\n" + model)},
+		"go.mod":                  {Data: []byte("module " + module + "\ngo 1.26\n")},
+		"top/top.go":              {Data: []byte("package top\n" + top)},
+		"model/model.go":          {Data: []byte("package model\n" + model)},
+		"internal/parts/parts.go": {Data: []byte("package parts\n" + strings.Join(parts, "\n"))},
 	}))
 	return readGoAPI(t, dir)
 }
@@ -122,5 +137,44 @@ const Limit = model.Limit
 	copied := apiOf(t, planSource, planSource)
 	if broken, _ := apiChanges(cut, copied); !slices.Contains(namesIn(broken), "./top.Plan") {
 		t.Errorf("an alias that becomes a type of its own breaks only %q", broken)
+	}
+}
+
+func TestTheGuardOnTheGoAPINoticesAFieldThatMovesIntoAnEmbeddedStruct(t *testing.T) {
+	t.Parallel()
+	flat := apiOf(t, "type Plan struct{ ID, Title string }", "")
+	nested := apiOf(t, "type Plan struct{ ID string; text }; type text struct{ Title string }", "")
+	if broken, _ := apiChanges(flat, nested); !slices.Equal(namesIn(broken), []string{"./top.Plan.Title"}) {
+		t.Errorf("Plan{Title: title} no longer compiles, but the guard reports %q", broken)
+	}
+	if broken, _ := apiChanges(nested, flat); len(broken) > 0 {
+		t.Errorf("moving the field out of the embedded struct breaks %q", broken)
+	}
+}
+
+func TestTheGuardOnTheGoAPICoversTypesWithoutAPublicName(t *testing.T) {
+	t.Parallel()
+	const top = `import "` + module + `/internal/parts"
+func Open() *file { return nil }
+type file struct{ Next *file; Pages map[string][]parts.Page; lock lock }
+func (*file) Close() {}
+type lock struct{}
+func (lock) Close() {}
+`
+	const parts = `type Page struct{}
+func (Page) Close() {}
+func (Page) Rows() func(yield func(Row) bool) { return nil }
+type Row interface{ Close() }
+type Unused interface{ Close() }
+`
+	was := apiOf(t, top, "", parts)
+	withoutClose := strings.NewReplacer("Close", "close").Replace
+	broken, _ := apiChanges(was, apiOf(t, withoutClose(top), "", withoutClose(parts)))
+	want := []string{"./internal/parts.Page.Close", "./internal/parts.Row.Close", "./top.file.Close"}
+	if !slices.Equal(namesIn(broken), want) {
+		t.Errorf("removing the methods breaks %q, want %q", broken, want)
+	}
+	if broken, _ := apiChanges(was, apiOf(t, top+"type Page = parts.Page", "", parts)); len(broken) > 0 {
+		t.Errorf("giving a type a public name breaks %q", broken)
 	}
 }

@@ -39,6 +39,7 @@ func readGoAPI(t *testing.T, dir string) goAPI {
 	all, err := packages.Load(config, "./...")
 	check(t, err)
 	api := goAPI{Lines: offer{}, Aliases: map[string]string{}}
+	reached, hasPublicName := reachable{}, map[types.Type]bool{}
 	for _, p := range all {
 		isPublic := p.Name != "main" && !strings.Contains(p.PkgPath+"/", "/internal/")
 		for _, name := range p.Types.Scope().Names() {
@@ -48,7 +49,16 @@ func readGoAPI(t *testing.T, dir string) goAPI {
 			}
 			if isPublic && object.Exported() {
 				api.addObject("."+strings.TrimPrefix(p.PkgPath, module)+"."+name, object)
+				reached.add(object.Type())
+				if _, isType := object.(*types.TypeName); isType {
+					hasPublicName[types.Unalias(object.Type())] = true
+				}
 			}
+		}
+	}
+	for named := range reached {
+		if !hasPublicName[named] {
+			api.addMembers(named.Obj().Pkg().Path()+"."+named.Obj().Name(), named)
 		}
 	}
 	for line := range api.Lines {
@@ -102,7 +112,11 @@ func (api goAPI) addType(name string, of types.Type) {
 	}
 	switch underlying := of.Underlying().(type) {
 	case *types.Struct:
-		api.addFields(name, underlying)
+		for field := range underlying.Fields() {
+			if field.Exported() { // a struct literal cannot set the fields of an embedded struct
+				api.Lines.add("%s has the field %s in struct literals", name, field.Name())
+			}
+		}
 	case *types.Interface:
 		// A further method would break the types of other programs that implement the interface.
 		api.Lines.add("%s is an interface with %d methods", name, underlying.NumMethods())
@@ -110,6 +124,14 @@ func (api goAPI) addType(name string, of types.Type) {
 		api.Lines.add("%s is %s", name, withoutNames(underlying))
 	default:
 		api.Lines.add("%s is %s", name, underlying)
+	}
+	api.addMembers(name, of)
+}
+
+// addMembers adds the fields and methods of a type, which a program can use even if it cannot name the type.
+func (api goAPI) addMembers(name string, of types.Type) {
+	if fields, isStruct := of.Underlying().(*types.Struct); isStruct {
+		api.addFields(name, fields)
 	}
 	api.addMethods(name+" has the method", of)
 	api.addMethods(name+" has the pointer method", types.NewPointer(of))
@@ -158,4 +180,67 @@ func withoutNames(of types.Type) types.Type {
 		return types.NewTuple(all...)
 	}
 	return types.NewSignatureType(nil, nil, nil, unnamed(function.Params()), unnamed(function.Results()), function.Variadic())
+}
+
+// reachable has the module's types to which the public API leads, including unexported and internal ones.
+type reachable map[*types.Named]bool
+
+func (r reachable) add(of types.Type) {
+	switch of := types.Unalias(of).(type) {
+	case *types.Named:
+		r.addNamed(of)
+	case *types.Struct:
+		r.addFields(of)
+	case *types.Interface:
+		r.addMethods(of)
+	case *types.Signature:
+		r.add(of.Params())
+		r.add(of.Results())
+	case *types.Tuple:
+		for v := range of.Variables() {
+			r.add(v.Type())
+		}
+	case *types.Map:
+		r.add(of.Key())
+		r.add(of.Elem())
+	case interface{ Elem() types.Type }: // a pointer, slice, array or channel
+		r.add(of.Elem())
+	}
+}
+
+func (r reachable) addNamed(of *types.Named) {
+	for argument := range of.TypeArgs().Types() {
+		r.add(argument)
+	}
+	of = of.Origin()
+	if r[of] || !strings.HasPrefix(of.String(), module) {
+		return
+	}
+	r[of] = true
+	r.add(of.Underlying())
+	r.addMethods(types.NewPointer(of))
+}
+
+// addFields skips the type of an unexported embedded field, because programs see only its promoted members.
+func (r reachable) addFields(of types.Type) {
+	switch of := of.Underlying().(type) {
+	case *types.Pointer:
+		r.addFields(of.Elem())
+	case *types.Struct:
+		for field := range of.Fields() {
+			if field.Exported() {
+				r.add(field.Type())
+			} else if field.Embedded() {
+				r.addFields(field.Type())
+			}
+		}
+	}
+}
+
+func (r reachable) addMethods(of types.Type) {
+	for method := range types.NewMethodSet(of).Methods() {
+		if method.Obj().Exported() {
+			r.add(method.Type())
+		}
+	}
 }
