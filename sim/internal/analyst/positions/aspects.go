@@ -36,8 +36,8 @@ var (
 	bottomLineHead = anyOf(remarks.BottomLineWords)
 	stanceHead     = anyOf(positionWords)
 	aspectHead     = anyOf(aspectWords)
-	aspectAfter    = grid.Pattern(`(?i)^(.+?)(?:['’]s?)?(?: ?\(|[ :,_–—-]+)(` + aspectWords + `)\)?$`) // for a heading as it is written
-	aspectBefore   = grid.Pattern(`(?i)^(` + aspectWords + `)(?: of |: ?| [–—-] | ?\()(.+?)\)?$`)
+	aspectAfter    = grid.Pattern(`(?i)^(.+?)(?:['’]s?)?(?: ?[(（]|[ :,_–—-]+)(` + aspectWords + `)[)）]?$`) // for a heading as it is written
+	aspectBefore   = grid.Pattern(`(?i)^(` + aspectWords + `)(?: of |: ?| [–—-] | ?[(（])(.+?)[)）]?$`)
 )
 
 // splitAspect divides a heading such as "North red line".
@@ -83,7 +83,7 @@ func (c *Column) part() string {
 	return "position"
 }
 
-var afterName = grid.Pattern(`^(?:['’]s?)?(?: ?\(([^()]+)\)|[ :,_–—-]+(.+))$`)
+var afterName = grid.Pattern(`^(?:['’]s?)?(?: ?[(（]([^()（）]+)[)）]|[ :,_–—-]+(.+))$`)
 
 // afterOwner returns the words of a heading that follow a name, or "" if it does not begin with that name.
 func afterOwner(heading, owner string) string {

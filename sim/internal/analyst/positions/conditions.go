@@ -73,6 +73,7 @@ func (s *Sheet) condition(words string, h habit) []trade {
 	if trades := one(words, Firm); trades != nil {
 		return trades
 	}
+	words = strings.ReplaceAll(words, "（?）", "(?)")
 	plain := strings.TrimRight(strings.TrimSuffix(words, "(?)"), "?. ")
 	limit := stance{unsure: strings.Contains(words[len(plain):], "?")}.limit()
 	trades := one(strings.TrimSuffix(words, " (?)"), limit)

@@ -100,7 +100,7 @@ func (h *holder) names(short bool) []string {
 	if !short {
 		return []string{strings.Join(wordsOf(name), " ")}
 	}
-	before, inside, _ := strings.Cut(name, "(")
+	before, inside, _ := strings.Cut(plainBrackets.Replace(name), "(")
 	all := []string{strings.Join(wordsOf(before), " "), strings.Join(wordsOf(inside), " ")}
 	capitalised := slices.DeleteFunc(strings.Fields(before), func(word string) bool { return !unicode.IsUpper([]rune(word)[0]) })
 	if words := wordsOf(strings.Join(capitalised, " ")); len(words) > 1 {

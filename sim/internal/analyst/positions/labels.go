@@ -17,7 +17,7 @@ import (
 const working = " (working text)"
 
 const (
-	notProposed   = `not[ _\p{Pd}](?:yet[ _\p{Pd}]|\(yet\) )?proposed`
+	notProposed   = `not[ _\p{Pd}](?:yet[ _\p{Pd}]|[(（]yet[)）] )?proposed`
 	privatePhrase = `(?:strictly |highly |for )?(?:private|confidential|internal[ _\p{Pd}]use|` + notProposed + `)`
 	privateWords  = `(?:` + privatePhrase + `|internal)` // among other words, "internal" is usually about the plan's subject
 	publicWords   = `non-\pL+|public-private`
@@ -34,17 +34,17 @@ var (
 	// privateLabels are for a heading as it is written. Their groups match the text that stays.
 	privateLabels = []pattern{
 		grid.Pattern(`(?i) ?\p{Pd}* ?` + opening + ` ?` + privateLabel + ` ?` + closing),
-		grid.Pattern(`(?i)(\(` + authorWords + `[^()]+?) ?[,;\p{Pd}] ?` + privateLabel + `(\))`),
-		grid.Pattern(`(?i)(\()` + privateLabel + labelGap + `(` + authorWords + `)`),
+		grid.Pattern(`(?i)([(（]` + authorWords + `[^()（）]+?) ?[,;\p{Pd}] ?` + privateLabel + `([)）])`),
+		grid.Pattern(`(?i)([(（])` + privateLabel + labelGap + `(` + authorWords + `)`),
 		grid.Pattern(`(?i)\b(` + publicWords + `)| ?\p{Pd}+ ?` + privateLabel + `($| ?` + opening + `| \p{Pd})`),
-		grid.Pattern(`(?i) \(working text\)$`),
+		grid.Pattern(`(?i)(?: \(| ?（)working text[)）]$`),
 	}
 
 	// A label inside quotation marks belongs to the title, if the heading goes on to say whose plan it is.
-	quotedTitle = grid.Pattern(`(?i)^(“.+”)( \((?:` + authorWords + `|working text\)).*)$`)
+	quotedTitle = grid.Pattern(`(?i)^(“.+”)((?: \(| ?（)(?:` + authorWords + `|working text[)）]).*)$`)
 
 	// Unlike "confidential", these never describe a party.
-	planWords = grid.Pattern(`\bdraft\b|` + notProposed + `|\(working text\)`)
+	planWords = grid.Pattern(`\bdraft\b|` + notProposed + `|[(（]working text[)）]`)
 
 	anyPrivatePhrase = grid.Pattern(`(?:^|\PL)` + privatePhrase + `(?:ly)?(?:$|\PL)`)
 	publicWord       = grid.Pattern(`\b(?:` + publicWords + `)`)
@@ -58,7 +58,7 @@ var (
 	partGap     = grid.Pattern(` ?(?:[,，;:/]|` + dashes + `|` + opening + `|` + closing + `) ?`)
 	dash        = grid.Pattern(dashes)
 	authorPart  = grid.Pattern(`(?i)^` + authorWords)
-	authorLabel = grid.Pattern(`(?i) ?\(` + authorWords + `[^()]*\)`)
+	authorLabel = grid.Pattern(`(?i) ?[(（]` + authorWords + `[^()（）]*[)）]`)
 )
 
 // hasPrivatePhrase reports whether a text has "private", "confidential", "internal use" or "not (yet) proposed".
@@ -139,7 +139,7 @@ func saysPrivate(heading string) bool {
 		return true
 	}
 	if m := author().FindStringSubmatch(heading); m != nil {
-		_, afterAuthor, _ := strings.Cut(m[2], ")")
+		_, afterAuthor, _ := strings.Cut(plainBrackets.Replace(m[2]), ")")
 		return hasPrivatePhrase(afterAuthor)
 	}
 	if m := assumedFor().FindStringSubmatch(heading); m != nil {

@@ -113,7 +113,7 @@ func cutRedLine(cell string) (string, Limit) {
 	if remark == "" || remark == cell {
 		return cell, 0
 	}
-	return strings.TrimSpace(strings.Replace(cell, remark, "", 1)), stance{unsure: strings.Contains(remark, "?")}.limit()
+	return strings.TrimSpace(strings.Replace(cell, remark, "", 1)), stance{unsure: strings.ContainsAny(remark, "?？")}.limit()
 }
 
 // onlyTrade stands for a cell that has a trade and no value: it is the mark that records nothing more.

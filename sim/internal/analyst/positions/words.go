@@ -45,10 +45,10 @@ var (
 	bridgeHead     = grid.Pattern(`\b(?:bridg(?:e|es|ing)|compromises?|landing|middle ground|alternatives?|ideas?)\b`)
 	doubtHead      = anyOf(`(?:priority|range|importance|salience|weight|rank|total|sum|average|difference|gap|batna|score|points|status|certainty|likelihood|` +
 		`date|deadline|updated|owner|category|section|chapter|theme|topic|ref\.?|reference|page|evidence|rationale|reason|description|explanation)` +
-		`(?: points| score| level)?(?: ?\(.*\))?`)
+		`(?: points| score| level)?(?: ?[(（].*[)）])?`)
 
-	author     = grid.Pattern(`(?i)^(.*?) ?\(by (.+)\)$`) // for a heading as it is written
-	assumedFor = grid.Pattern(`(?i)^(.*?) ?\(assumed for (.+)\)$`)
+	author     = grid.Pattern(`(?i)^(.*?) ?[(（]by (.+)[)）]$`) // for a heading as it is written
+	assumedFor = grid.Pattern(`(?i)^(.*?) ?[(（]assumed for (.+)[)）]$`)
 )
 
 // Rows that have no value.
@@ -115,7 +115,7 @@ type stance struct {
 var stanceWord = grid.Pattern(`^(?:(refuse[sd]?|red[ -]?line|reject(?:s|ed)?|veto(?:es|ed)?|unacceptable)|(need(?:s|ed)?|must(?:[ -]have)?|require[sd]?)|` +
 	`((?:(?:could|can|would) )?accept(?:s|ed|able)?|ok(?:ay)?|prefer(?:s|red)?))(?:$|[\s,;:]+|([^\pL]))`)
 
-var questionMarks = strings.NewReplacer("(?)", "", "?", "", "؟", "")
+var questionMarks = strings.NewReplacer("(?)", "", "（?）", "", "?", "", "؟", "")
 
 func stanceOf(word string) stance {
 	word = strings.Map(func(r rune) rune {
@@ -154,3 +154,6 @@ func (s stance) limit() Limit {
 	}
 	return Firm
 }
+
+// plainBrackets is for finding marks. Names and values keep their full-width brackets.
+var plainBrackets = strings.NewReplacer("（", "(", "）", ")")

@@ -9,15 +9,15 @@ import (
 
 var (
 	// RedLineMark matches what makes a position a need: "(red line)", or "; red line" at its end.
-	RedLineMark = grid.Pattern(`(?i) ?[(\[]red[ -]?line ?\??[)\]]\??|(?:[,;:]| [–—-]) red[ -]?line ?\??$`)
+	RedLineMark = grid.Pattern(`(?i) ?[(\[（［]red[ -]?line ?[?？]?[)\]）］][?？]?|(?:[,;:]| [–—-]) red[ -]?line ?\??$`)
 	// Trade matches a condition after a value: "; only with 6: Automatic". No party's version has it.
-	Trade = grid.Pattern(`(?i)(?:^|; ?)(only with [^:]+: .+)$| ?\((only with [^:]+: .+)\)$`)
+	Trade = grid.Pattern(`(?i)(?:^|; ?)(only with [^:]+: .+)$| ?[(（](only with [^:]+: .+)[)）]$`)
 
 	redLine    = grid.Pattern(`(?:^|\PL)red[\s\p{Pd}_]*line`) // not "shared line"
 	otherLimit = grid.Pattern(`\b(?:` + limitWords + `|` + walkWords + `|` + likeWalkWords + `)\b`)
 	wordGap    = grid.Pattern(`[\p{Pd}_\d]`) // as in "walk-away", "bottom_line" and "fallback17"
 	// aside matches the punctuation that sets a remark off from a value, but not that of "4,500" or "3–6 months".
-	aside = grid.Pattern(`[()\[\]{};|—]|[,:!?/] |\pL[,:]\pL|\pL\pL\. | \p{Pd}+ `)
+	aside = grid.Pattern(`[()\[\]（）［］{};|—]|[,:!?/] |\pL[,:]\pL|\pL\pL\. | \p{Pd}+ `)
 )
 
 // MentionsRedLine reports whether some words speak of a red line.

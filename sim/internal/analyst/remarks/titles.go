@@ -21,9 +21,9 @@ var (
 	// numbered matches a title such as "7. Membership", "3.1 Roads" or "12a) Ports", but not "30 days".
 	numbered = grid.Pattern(`^(?:(\d+(?:\.\d+)*[a-z]?)[.):]|(\d+(?:\.\d+)+)) +(\S.*)$`)
 	// besideRemarks matches what says whose remarks they are, or follows their name: "Our", "(do not share)".
-	besideRemarks = grid.Pattern(`^(?:the )?(?:our|my|\S+['’]s) |(?: ?[(:]| [–—-] ).*$`)
+	besideRemarks = grid.Pattern(`^(?:the )?(?:our|my|\S+['’]s) |(?: ?[(（:]| [–—-] ).*$`)
 	// limitTitle matches "North fallback" and "Fallback: border", but not "Fallback mechanism".
-	limitTitle = grid.Pattern(`\b` + limitWords + `(?: positions?)?[):]?$|^` + limitWords + `(?: of |:| [–—-] | ?\()`)
+	limitTitle = grid.Pattern(`\b` + limitWords + `(?: positions?)?[)）:]?$|^` + limitWords + `(?: of |:| [–—-] | ?[(（])`)
 )
 
 // Key is the same for two spellings of a title.
