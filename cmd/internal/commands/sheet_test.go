@@ -88,6 +88,7 @@ func TestCommandsLeadToTheSheetAndToSweep(t *testing.T) {
 		{"run " + wrong, "partition:", 2, 1},
 		{"check " + wrong, "partition:", 2, 1},
 		{"check --json " + wrong, "partition:", 2, 0},
+		{"terms talks.yaml", "parley run talks.yaml", 2, 1},
 		{"run march-truce --seeds 9", "parley sweep", 2, 1},
 		{"sweep march-truce --seeds 9", "--runs", 2, 1},
 	} {
