@@ -19,6 +19,7 @@ type Errors struct {
 
 // Error writes every problem with its place, its line and a caret under the column. If a step or
 // an expectation is unknown, its part of the [github.com/parley-sim/parley/scenarios.CheatSheet] follows.
+// If both are, a pointer to the sheet follows instead.
 func (e *Errors) Error() string {
 	var parts []string
 	var topics []message.SheetTopic

@@ -22,8 +22,12 @@ const (
 // sheetTopics has the topics by the first word of their sections.
 var sheetTopics = map[string]SheetTopic{"MOVES": SheetOnSteps, "FAULTS": SheetOnSteps, "EXPECTATIONS": SheetOnExpectations}
 
-// SheetFor returns the sections on some topics, each once, or "".
+// SheetFor returns the sections on some topics, each once, or "". For both steps and expectations
+// it only points to the sheet, because their sections would push the errors off the screen.
 func SheetFor(topics ...SheetTopic) string {
+	if slices.Contains(topics, SheetOnSteps) && slices.Contains(topics, SheetOnExpectations) {
+		return "\n\nFor a cheat sheet of steps and expectations, run \"parley help scenario\"."
+	}
 	sections := strings.Split(strings.TrimSpace(Sheet), "\n\n")
 	var shown []string
 	for _, section := range sections {
