@@ -12,7 +12,7 @@ import (
 
 // A puzzle without a rule ends with what its clicks do on nodes that have all rules. Only a replay can tell.
 
-// playedClick is a click in such a puzzle, and its steps.
+// playedClick is a click that will be repeated under other rules, and its steps.
 type playedClick struct {
 	Press
 	route route // of the message that was clicked
@@ -46,7 +46,7 @@ func routeOf(m *message) route {
 
 // notePlayed keeps the present click for the comparison.
 func (s *Stage) notePlayed(p Press, clicked route) {
-	if s.puzzle == nil || s.off == "" {
+	if !s.keepsPlayed {
 		return
 	}
 	played := playedClick{Press: p, route: clicked}
@@ -67,16 +67,17 @@ func (s *Stage) equivalentOf(click playedClick) (p Press, isPossible bool) {
 		}
 		p.Message = all[i].id
 	}
-	return p, s.offers(p)
+	return p, s.allows(p.Do, p.Capital) && s.offers(p)
 }
 
-// withAllRules replays the puzzle's clicks with all rules. It quotes the step at which the runs part, and says how the run ends.
+// withAllRules replays the puzzle's clicks with all rules. It says what differs, and how the run ends.
 func (s *Stage) withAllRules() string {
 	full, _ := s.puzzle.start.play()
 	defer full.Close()
 	full.isStill, full.safety = false, newSafety()
 	full.noteHistory()
-	var said []string
+	var parting *Frame  // the first step that differs
+	var survivors []int // the nodes that keep the offending entry through a crash
 	skipped := 0
 	for _, click := range s.played {
 		p, isPossible := full.equivalentOf(click)
@@ -86,19 +87,42 @@ func (s *Stage) withAllRules() string {
 		}
 		for i, f := range full.click(p) {
 			isSame := i < len(click.steps) && click.steps[i].matches(f)
-			if !isSame && said == nil {
-				said = append(said, fmt.Sprintf("With all rules, the same clicks lead to this step: “%s%s”", f.Head, f.Rest))
+			if !isSame && parting == nil {
+				parting = &f
 			}
 		}
+		if p.Do == "crash" && s.safety.violation.isHeldBy(full.shown[p.Capital]) {
+			survivors = append(survivors, p.Capital)
+		}
 	}
-	if said == nil {
-		said = append(said, "The same clicks were replayed with all rules.")
-	}
+	said := s.differences(parting, survivors)
 	if skipped > 0 {
 		said = append(said, fmt.Sprintf("The replay skips %s that %s no longer possible.",
 			text.Count(skipped, "click"), raftsteps.Agree(skipped, "is", "are")))
 	}
 	return strings.Join(append(said, full.outcome()), " ")
+}
+
+// differences says what the missing rule changes.
+func (s *Stage) differences(parting *Frame, survivors []int) []string {
+	const opening = "With all rules, the same clicks"
+	if s.off != entryStorage {
+		if parting == nil {
+			return []string{"The same clicks were replayed with all rules."}
+		}
+		return []string{fmt.Sprintf("%s lead to this step: “%s%s”", opening, parting.Head, parting.Rest)}
+	}
+	kept := opening + " lose no entry in a crash."
+	if len(survivors) > 0 {
+		kept = fmt.Sprintf("With all rules and the same clicks, entry %d survives the crash of %s.",
+			s.safety.violation.index, s.names.List(survivors))
+	}
+	// Other steps tell what a leader knows to be committed, which would seem to contradict the violation.
+	isRefusal := parting != nil && slices.ContainsFunc(parting.Arrows, func(a raftsteps.Arrow) bool { return a.Refuses })
+	if !isRefusal {
+		return []string{kept}
+	}
+	return []string{kept, fmt.Sprintf("The runs part here: “%s%s”", parting.Head, parting.Rest)}
 }
 
 // outcome says who leads, and whether a property has failed.

@@ -44,6 +44,8 @@ type Frame struct {
 	Violates string `json:"violates,omitempty"` // the property of figure 3 with whose violation play ends at this step
 	End      string `json:"end,omitempty"`      // the sentence that says how
 
+	Violation *Violation `json:"violation,omitempty"` // with Violates
+
 	Timer  string `json:"timer,omitempty"`  // the node whose election timer the next click on Next lets run out
 	Own    bool   `json:"own,omitempty"`    // it is the first step of a click other than Next
 	Midway bool   `json:"midway,omitempty"` // its click has more steps, which the nodes have already made
@@ -52,6 +54,14 @@ type Frame struct {
 	Decided   bool   `json:"decided,omitempty"`   // the step elects a leader or commits an entry
 	Scene     string `json:"scene,omitempty"`     // the scene to which it belongs
 	SceneEnds bool   `json:"sceneEnds,omitempty"` // it is the last step of that scene
+}
+
+// Violation is what the page says and marks when play ends.
+type Violation struct {
+	Head  string `json:"head"` // with Rest, the two parts of Frame.End
+	Rest  string `json:"rest"`
+	Nodes []int  `json:"nodes"`           // all that the text names
+	Index uint64 `json:"index,omitempty"` // the first offending one, which is among the frame's columns
 }
 
 // Node is a capital and its Raft node.
@@ -67,6 +77,8 @@ type Node struct {
 	Entries  []Entry    `json:"entries"`            // those in the frame's columns, even if a snapshot has replaced them
 	GoneFrom uint64     `json:"goneFrom,omitempty"` // the step deletes its entries from this index on
 	Answer   terms.Verb `json:"answer,omitempty"`   // its committed answer to the plan
+
+	ForgotVote bool `json:"forgotVote,omitempty"` // a crash has wiped its vote in its present term
 
 	// A leader has its nextIndex and matchIndex for each node. Its own place holds 0, as does a non-member's.
 	Next  []uint64 `json:"next,omitempty"`
@@ -102,7 +114,7 @@ func (s *Stage) tell(step raftsteps.Step) *Frame {
 			role = "down"
 		}
 		f.Nodes[c] = Node{Name: s.names[c], Role: role, Term: n.term, Commit: n.commit, Applied: n.applied, Last: n.last(),
-			Answer: s.plan.answerOf(c), Presses: s.pressesOn(c), Local: n.Local}
+			Answer: s.plan.answerOf(c), Presses: s.pressesOn(c), Local: n.Local, ForgotVote: s.hasForgottenVote(c)}
 		if n.vote != raftsteps.Nobody {
 			f.Nodes[c].VotedFor = s.names[n.vote]
 		}
@@ -133,7 +145,11 @@ func (s *Stage) longestLog() (last uint64) {
 
 // show fills the columns with the end of the logs, or with earlier indexes if the step is about one.
 func (f *Frame) show(s *Stage, index uint64) {
-	f.First = max(min(max(s.longestLog(), s.columns)-s.columns+1, index), 1)
+	f.showFrom(s, max(min(max(s.longestLog(), s.columns)-s.columns+1, index), 1))
+}
+
+func (f *Frame) showFrom(s *Stage, first uint64) {
+	f.First = first
 	for c, n := range s.shown {
 		f.Nodes[c].Entries = []Entry{}
 		for i := f.First; i < f.First+s.columns && i <= n.last(); i++ {

@@ -25,11 +25,12 @@ type named struct {
 }
 
 // Question is a click on a page. With Do "open", the page gets a new stage in place of its old one.
-// With Do "puzzles", it gets only their list.
+// With Do "puzzles", it gets only their list. "rules" is like "open", but starts Scene, and repeats in it the
+// clicks up to the step of Address.
 type Question struct {
 	Press
 	Stage string `json:"stage"` // the id from the last answer
-	Scene string `json:"scene"` // for "open" without an address
+	Scene string `json:"scene"` // for "open" without an address, and for "rules"
 
 	// Address is the moment that the page shows, as SCENE.STEP.CLICKS. "open" replays all its clicks. Any
 	// other click goes on from its step, or without an address from the last step.
@@ -44,7 +45,7 @@ type Answer struct {
 	Scene  string  `json:"scene"`            // the first part of the address
 	Clicks string  `json:"clicks"`           // its last part
 	Step   int     `json:"step,omitempty"`   // only for "open": the one to show
-	Note   string  `json:"note,omitempty"`   // why there is no step
+	Note   string  `json:"note,omitempty"`   // why there is no step, or how far "rules" got
 	Scenes []Scene `json:"scenes,omitempty"` // only for "open"
 
 	Unlisted []task   `json:"unlisted,omitempty"` // only for "open": the scenes that the menu does not offer
@@ -84,7 +85,9 @@ func (h *House) Ask(data []byte) (a *Answer, err error) {
 	switch {
 	case q.Do == "open":
 		s, a.Frames, err = h.replace(s, at, false)
-		a.Step, a.Scenes, a.Unlisted, a.Switches = at.step, Scenes(), exerciseScenes(), switches
+		a.Step = at.step
+	case q.Do == "rules":
+		s, err = h.changeRules(s, at, q.Scene, a)
 	case q.Address != "" && (s == nil || !s.isAt(at)):
 		s, _, err = h.replace(s, at, true)
 	case s == nil:
@@ -93,7 +96,9 @@ func (h *House) Ask(data []byte) (a *Answer, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if q.Do != "open" {
+	if q.Do == "open" || q.Do == "rules" {
+		a.Scenes, a.Unlisted, a.Switches = Scenes(), exerciseScenes(), switches
+	} else {
 		a.From = s.steps
 		a.Frames, a.Note, err = s.Press(q.Press)
 	}
@@ -136,6 +141,21 @@ func (h *House) replace(old *Stage, at address, toStep bool) (*Stage, []Frame, e
 		old.Close()
 	}
 	return replay(at, toStep)
+}
+
+// changeRules replaces a page's stage with one for a scene, repeats a run on it, and puts the steps into the answer.
+func (h *House) changeRules(old *Stage, run address, scene string, a *Answer) (*Stage, error) {
+	s, first, err := h.replace(old, address{scene: scene}, false)
+	if err != nil {
+		return nil, err
+	}
+	more, note, err := s.rerun(run)
+	if err != nil {
+		s.Close()
+		return nil, err
+	}
+	a.Frames, a.Step, a.Note = append(first, more...), len(more), note
+	return s, nil
 }
 
 // Close ends all stages.

@@ -107,6 +107,7 @@ func (p *Puzzle) open(scene string) (*Stage, Frame) {
 	s.columns = max(Columns, s.longestLog())
 	if p.Without != "" {
 		s.switchOff(p.Without)
+		s.keepsPlayed = true
 	}
 	s.judge()
 	first := s.tell(raftsteps.Step{Head: p.start.head}.And("%s", p.start.more))
@@ -140,9 +141,9 @@ func (s *Stage) whyEnded() string {
 	case !s.hasEnded():
 		return ""
 	case s.puzzle == nil:
-		return s.safety.violation.step().Text() + " Play ends here. Go back, or start again."
+		return s.safety.violation.step.Text() + " Play ends here. Go back, or start again."
 	}
-	return s.safety.violation.why + ". The puzzle ends here."
+	return s.safety.violation.step.Text() + " The puzzle ends here."
 }
 
 // judge tests the goal after a click.

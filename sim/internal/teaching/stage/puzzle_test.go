@@ -43,7 +43,7 @@ func TestVerdicts(t *testing.T) {
 		"p-stored.0.n6":                    "has marked it as committed",
 		"p-stale.0.e0n9":                   "none can be stale",
 		"p-twice.0.e0n9":                   "The client has received a response",
-		"p-forget.0.t1t2d1d5c0s0d3d8":      "London has voted twice in term 3: for Paris and for Kyiv",
+		"p-forget.0.t1t2d1d5c0s0d3d8":      "Paris and Kyiv were both elected in term 3. London has voted twice",
 		"p-forget.0.t1t2d1d5c1c0s0d3d8n9":  "London has voted twice",
 		"p-forget.0.t1d1t0t1d5d8c2s2d7d11": "Kyiv has voted twice in term 4",
 		"p-elect.0.c0":                     "click 1 (c0) in this link is not allowed",

@@ -17,6 +17,7 @@ type referee struct {
 	acknowledged   map[[3]int]bool // by node, index and term: it has ever had the entry
 	known          [capitals]int   // the highest commit index that each node has had
 	hasLostEntries [capitals]bool  // in its last crash
+	hasLapsed      [capitals]bool  // the missing rule would have acted in one of its steps
 }
 
 func newReferee() *referee {

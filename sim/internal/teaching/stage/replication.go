@@ -121,6 +121,9 @@ func (s *Stage) appendEntries(m *message, r *raft.AppendEntriesRequest) {
 	frame := s.tell(step)
 	frame.show(s, last)
 	frame.Waived = isWaived
+	if isWaived {
+		s.safety.lapses = append(s.safety.lapses, lapse{m.to, before, 1, r.PrevLogEntry})
+	}
 	if s.shown[m.from].is(raft.Leader, r.Term) {
 		s.tellIfOldEntry(m.from)
 	}

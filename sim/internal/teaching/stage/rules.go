@@ -71,6 +71,7 @@ func (s *Stage) withMissingRule(step raftsteps.Step, vote ballot, reason raftste
 	switch s.off {
 	case restriction:
 		if isWaived = reason == raftsteps.LogBehind; isWaived {
+			s.safety.blindVotes = append(s.safety.blindVotes, vote)
 			step = step.And("With the election restriction, it would have refused: %s.", step.Why)
 		}
 		step.Why = "it has not voted for another node in this term, and does not compare logs"
@@ -82,6 +83,13 @@ func (s *Stage) withMissingRule(step raftsteps.Step, vote ballot, reason raftste
 		}
 	}
 	return step, isWaived
+}
+
+// hasForgottenVote reports whether a node has voted in its term, and no longer knows that.
+func (s *Stage) hasForgottenVote(c int) bool {
+	n := s.shown[c]
+	isOwn := func(b ballot) bool { return b.term == n.term && b.voter == c }
+	return s.off == voteStorage && n.vote == raftsteps.Nobody && slices.ContainsFunc(s.safety.ballots, isOwn)
 }
 
 func (s *Stage) nameChosen(voter, candidate int) string {
@@ -129,6 +137,7 @@ func (s *Stage) crashDisk(c int) (kept string, isLost bool) {
 		return "Its faulty disk keeps its log and term, but loses its vote.", true
 	case s.off == entryStorage && n.saved < before.last():
 		must(n.disk.DeleteRange(n.saved+1, before.last()))
+		s.safety.lapses = append(s.safety.lapses, lapse{c, before, n.saved + 1, before.last()})
 		lost := raftsteps.Entries(n.saved+1, before.last())
 		return fmt.Sprintf("It loses %s, since it saves only entries that it knows to be committed. "+
 			"With all rules, it would have kept its whole log.", lost), true

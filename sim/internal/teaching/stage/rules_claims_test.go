@@ -62,22 +62,31 @@ var ruleClaims = []claim{
 			return m.was().commit < m.n[0] && m.is().commit == m.n[0] && isOwn && len(copies) >= m.is().majority()
 		}},
 
-	{`Election Safety is violated: @ ha(s|ve) voted twice in term #: for @ and for @.`, func(m *moment) bool {
-		voters, winners := m.who[:len(m.who)-2], m.who[len(m.who)-2:]
-		return m.each(winners, func(winner int) bool {
-			votedForIt := func(c int) bool { return slices.Contains(m.referee.votes[[2]int{c, m.n[0]}], winner) }
-			return m.referee.leaders[[2]int{winner, m.n[0]}] != nil && m.each(voters, votedForIt)
-		})
+	{`Election Safety is violated: a term may have at most one leader, but @ were both elected in term #.`, func(m *moment) bool {
+		return len(m.who) == 2 && m.each(m.who, func(c int) bool { return m.referee.leaders[[2]int{c, m.n[0]}] != nil })
 	}},
-	{`Log Matching is violated: @ both have an entry # from term #, but their logs differ at entry #.`, func(m *moment) bool {
+	{`@ ha(s|ve) voted twice in term #, because (it|each) forgot its first vote in a crash.`, func(m *moment) bool {
+		return m.each(m.who, func(c int) bool { return len(m.referee.votes[[2]int{c, m.n[0]}]) > 1 })
+	}},
+	{`@ voted for @ without comparing logs.`, func(m *moment) bool {
+		term := numbersIn(m.frame.Rest)[2]
+		hasVoted := func(c int) bool { return slices.Contains(m.referee.votes[[2]int{c, term}], m.subject) }
+		return m.frame.Without == restriction && m.each(m.who, hasVoted)
+	}},
+	{`@ accepted a request without checking prevLogTerm.`, (*moment).namesLapses},
+	{`@ lost the unsaved entry in a crash.`, (*moment).namesLapses},
+	{`Log Matching is violated: @ both have an entry # from term #, so their logs must be identical up to there, ` +
+		`but they differ at entry #.`, func(m *moment) bool {
 		a, b := m.now[m.who[0]], m.now[m.who[1]]
-		return a.termAt(m.n[0]) == m.n[1] && b.termAt(m.n[0]) == m.n[1] && m.n[2] < m.n[0] && !same(a.log[m.n[2]-1], b.log[m.n[2]-1])
+		isFirst := startsWith(a.log, b.log[:m.n[2]-1]) && !same(a.log[m.n[2]-1], b.log[m.n[2]-1])
+		return a.termAt(m.n[0]) == m.n[1] && b.termAt(m.n[0]) == m.n[1] && m.n[2] < m.n[0] && isFirst
 	}},
-	{`Leader Completeness is violated: @ has won term # without the entry # that was committed in term #.`, func(m *moment) bool {
-		leader := truth{log: m.referee.leaders[[2]int{m.subject, m.n[0]}]}
+	{`Leader Completeness is violated: entry # was committed in term #, so every later leader must have it, ` +
+		`but @ won term # without it.`, func(m *moment) bool {
+		leader := truth{log: m.referee.leaders[[2]int{m.subject, m.n[2]}]}
 		for key := range m.referee.committed {
-			if key[0] == m.n[1] && key[2] == m.n[2] && leader.termAt(key[0]) != key[1] {
-				return leader.log != nil && m.n[2] < m.n[0]
+			if key[0] == m.n[0] && key[2] == m.n[1] && leader.termAt(key[0]) != key[1] {
+				return leader.log != nil && m.n[1] < m.n[2]
 			}
 		}
 		return false
@@ -86,10 +95,28 @@ var ruleClaims = []claim{
 
 // rareRuleClaims has those that random clicks need not reach.
 var rareRuleClaims = []claim{
-	{`State Machine Safety is violated: @ has applied an entry # from term #, and @ one from term #.`, func(m *moment) bool {
+	{`No log still has entry # from term #.`, func(m *moment) bool { return m.copies(m.n[0], m.n[1]) == 0 }},
+	{`Entry # is beyond the columns shown.`, func(m *moment) bool { return m.n[0] >= int(m.frame.First)+Columns }},
+	{`The entry counts as committed because a majority stored (it|a later entry) in term #, ` +
+		`although no node knows that.`, func(m *moment) bool {
+		index, copies := int(m.frame.Violation.Index), map[int]bool{}
+		for key := range m.referee.acknowledged {
+			isMeant := key[1] == index || key[1] > index && m.has("later")
+			if isMeant && key[2] == m.n[0] {
+				copies[key[0]] = true
+			}
+		}
+		return len(copies) >= m.is().majority()
+	}},
+	{`State Machine Safety is violated: all nodes must apply the same entry at index #, ` +
+		`but @ applied one from term #, and @ one from term #.`, func(m *moment) bool {
 		first, second := m.referee.applied[m.n[0]][0], m.now[m.who[1]]
 		return int(first.Term) == m.n[1] && second.applied >= m.n[0] && second.termAt(m.n[0]) == m.n[2] && m.n[1] != m.n[2]
 	}},
+}
+
+func (m *moment) namesLapses() bool {
+	return m.each(m.who, func(c int) bool { return m.referee.hasLapsed[c] })
 }
 
 func (m *moment) waives(r Rule) bool { return m.frame.Without == r && m.frame.Waived }

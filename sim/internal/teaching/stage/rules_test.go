@@ -68,6 +68,10 @@ func (x *trial) press(p Press) {
 	if wrong := differs(x.last(), now); wrong != "" {
 		x.fail("the picture of %s is not that of its node", wrong)
 	}
+	x.checkForgottenVotes()
+	if x.hasEnded() {
+		x.checkViolation(now)
+	}
 	for _, f := range frames {
 		m := &moment{before: before, now: now, frame: &f, history: x.history, sent: x.sent}
 		if x.off != "" {
@@ -75,6 +79,9 @@ func (x *trial) press(p Press) {
 		}
 		if wrong := falseIn(m, x.used); wrong != "" {
 			x.fail("this is false, or no claim knows it: %q", wrong)
+		}
+		if f.Waived {
+			x.referee.hasLapsed[m.subject] = true
 		}
 		saysSo := strings.Contains(f.Rest, "it would have") || strings.Contains(f.Rest, "loses its vote")
 		if f.Without != x.off || f.Waived != saysSo {
@@ -129,6 +136,7 @@ func rivalPresses(r *rand.Rand, s *Stage) (presses []Press) {
 
 // TestRandomPressesWithoutARule is the invariant: play ends at the first violation of figure 3 and names it, every
 // sentence up to there is true, and the link gives the same steps again. With all rules, there is no violation.
+// The nodes that a violation names, and its first offending index, are drawn and marked.
 func TestRandomPressesWithoutARule(t *testing.T) {
 	used := map[string]bool{}
 	for _, off := range []Rule{"", restriction, consistency, entryStorage, voteStorage} {
@@ -177,6 +185,8 @@ func TestEachRuleIsNeeded(t *testing.T) {
 		{3, consistency, "i0v0t1n7t2n3r0n", "Log Matching"},
 		{5, consistency, "i0v0t1n18t2n6k32i2t1n17h12n5h02d32", "State Machine Safety"}, // no other log still has the late entry
 		{3, entryStorage, "i2v0n3c1s1h12t2n3", "Leader Completeness"},
+		{3, consistency, "i0v0t1n8v1n4v2n5t2n7t1n7t2n7r0n4", "Log Matching"}, // many entries follow the differing one
+		{3, entryStorage, "v0n2c0c1c2s0s1s2n6", "Leader Completeness"},       // no log still has the entry
 		{3, voteStorage, "t1t2d1d5c0s0d3d8", "Election Safety"},
 		{5, entryStorage, "v0d1d5c1d2d6", ""}, // only two logs have the committed entry
 	} {

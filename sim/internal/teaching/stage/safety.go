@@ -1,7 +1,6 @@
 package stage
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/parley-sim/parley/sim/internal/core/raftsteps"
@@ -25,6 +24,9 @@ type safety struct {
 	// firsthand has, by node and term, the last entry of the node's log that it stored while it was in the entry's term.
 	// Only such copies commit an entry (§5.4.2).
 	firsthand [mostNodes]map[uint64]uint64
+
+	blindVotes []ballot // those that the election restriction would have refused
+	lapses     []lapse
 
 	checkedWins int  // how many were compared with the commitments
 	wasWaived   bool // the missing rule would have acted in some step
@@ -66,12 +68,6 @@ type application struct {
 	by int
 }
 
-type violation struct{ property, why string }
-
-func (v *violation) step() raftsteps.Step {
-	return raftsteps.Step{Head: v.property + " is violated", Why: v.why}
-}
-
 func (e entry) equals(other entry) bool {
 	return e.term == other.term && e.kind == other.kind && e.move == other.move
 }
@@ -101,10 +97,9 @@ func (s *Stage) watch() {
 	}
 	s.safety.violation = v
 	if s.puzzle == nil || !s.puzzle.Forgets { // released links of that puzzle end with the election's step
-		s.tell(v.step())
+		s.tell(v.step)
 	}
-	last := &s.frames[len(s.frames)-1]
-	last.Violates, last.End = v.property, v.step().Text()
+	s.showViolation(&s.frames[len(s.frames)-1], v)
 }
 
 // noteHistory records the votes, elections, commitments and applied entries that are new.
@@ -195,10 +190,7 @@ func (s *Stage) twoLeaders() *violation {
 	if len(wins) < 2 {
 		return nil
 	}
-	term, a, b := wins[0].term, wins[0].leader, wins[1].leader
-	twice := s.those(func(c int) bool { return s.safety.hasVoted(term, c, a) && s.safety.hasVoted(term, c, b) })
-	return &violation{electionSafety, fmt.Sprintf("%s %s voted twice in term %d: for %s and for %s",
-		s.names.List(twice), raftsteps.Agree(len(twice), "has", "have"), term, s.names[a], s.names[b])}
+	return s.explainTwoLeaders(wins[0].term, wins[0].leader, wins[1].leader)
 }
 
 func (s *Stage) unequalLogs() *violation {
@@ -209,8 +201,7 @@ func (s *Stage) unequalLogs() *violation {
 				shared--
 			}
 			if index := firstMissing(first.log[:shared], second.log); index > 0 {
-				return &violation{logMatching, fmt.Sprintf("%s both have an entry %d from term %d, but their logs differ at entry %d",
-					s.names.List([]int{a, b}), shared, first.termAt(shared), index)}
+				return s.explainUnequalLogs(a, b, index)
 			}
 		}
 	}
@@ -230,8 +221,7 @@ func (s *Stage) incompleteLeader() *violation {
 				continue
 			}
 			if index := firstMissing(c.log, w.log); index > 0 {
-				return &violation{leaderCompleteness, fmt.Sprintf("%s has won term %d without the entry %d that was committed in term %d",
-					s.names[w.leader], w.term, index, c.term)}
+				return s.explainIncompleteLeader(w, c, index)
 			}
 		}
 	}
@@ -243,8 +233,7 @@ func (s *Stage) unequalMachines() *violation {
 	for c, n := range s.shown {
 		for i, e := range n.log[:min(n.applied, n.last())] {
 			if first := s.safety.applied[i]; !first.equals(e) {
-				return &violation{stateMachineSafety, fmt.Sprintf("%s has applied an entry %d from term %d, and %s one from term %d",
-					s.names[first.by], i+1, first.term, s.names[c], e.term)}
+				return s.explainUnequalMachines(first, application{e, c}, uint64(i+1))
 			}
 		}
 	}

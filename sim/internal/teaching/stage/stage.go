@@ -41,9 +41,11 @@ type Stage struct {
 	puzzle  *Puzzle  // or nil
 	verdict *Verdict // on the puzzle, after the last click
 
-	off    Rule          // the one that the nodes lack, or ""
-	safety *safety       // only while they lack one
-	played []playedClick // only in a puzzle in which they lack one
+	off    Rule    // the one that the nodes lack, or ""
+	safety *safety // only while they lack one
+
+	keepsPlayed bool          // the clicks will be repeated under other rules
+	played      []playedClick // only then
 
 	columns uint64  // of a frame
 	shown   []state // the nodes as of the last step

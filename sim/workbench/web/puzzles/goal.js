@@ -47,12 +47,12 @@ export class Goal {
         button("", "Undo move", this.hooks.leaveDeadEnd));
     }
     if (isSolution) {
-      const state = verdict.solved ? verdict.end ?? "Goal reached." : "Click “Next” to step through it.";
+      const state = verdict.solved ? "Goal reached." : "Click “Next” to step through it.";
       return side("A solution", `${state} Watching does not count as solving the puzzle.`,
         h("a.btn", { href: `#stage=${puzzle.id}` }, "Try it yourself"));
     }
     if (verdict.solved) return this.success(view);
-    if (verdict.end) return side("Not solved", verdict.end, button("", "Undo move", this.hooks.leaveDeadEnd));
+    if (verdict.end) return side("Not solved", "Play ends at the violation.", button("", "Undo move", this.hooks.leaveDeadEnd));
     if (hint) return this.hint(puzzle, hint);
     const moves = Object.entries(MOVES).filter(([press]) => puzzle.allowed.includes(press)).map(([, words]) => words);
     return side("Your moves", `You may ${moves.join("; ")}. “Next” lets the nodes take one step on their own.`,
@@ -61,7 +61,7 @@ export class Goal {
 
   /** @param {View} view */
   success({ puzzle, verdict, isAsking, isAnswered, onward }) {
-    const invitation = `${verdict.end ?? "You can keep playing; the puzzle stays solved."} Answer the question.`;
+    const invitation = `${verdict.end ? "Goal reached." : "You can keep playing; the puzzle stays solved."} Answer the question.`;
     const turn = button("", isAsking ? "Keep playing" : "Question", () => this.hooks.ask(!isAsking), { "data-key": "ask" });
     return side("Solved", isAnswered ? puzzle.remark : invitation,
       !verdict.end && turn, h(isAnswered ? "a.btn.main" : "a.btn", { href: onward.href }, onward.words));

@@ -25,15 +25,16 @@ export class Steps {
 
   /** @param {Game} game */
   show(game) {
-    const { head, rest, aside, goal } = game.frame;
+    const { aside, goal, violation } = game.frame;
+    const { head, rest } = violation ?? game.frame;
     const hasLater = game.at < game.frames.length - 1;
     if (this.frame !== game.frame) {
       const earlier = game.midway.map((f) => (f.waived ? `${f.head}${f.rest} ` : `${f.head}. `));
-      put(this.sentence, earlier, h("b", {}, head, rest[0]), rest.slice(1), " ", aside);
+      put(this.sentence, !violation && earlier, h("b", {}, head, rest[0]), rest.slice(1), " ", aside);
     }
     this.frame = game.frame;
     fitSentence(this.sentence);
-    setText(this.note, goal.end ?? game.note);
+    setText(this.note, goal.end ? "The puzzle ends here." : game.note);
     setText(this.hint, game.isSolution && hasLater ? "Next plays the next step of the solution." : whatNext(game.frame));
     this.redo.hidden = !hasLater || game.isSolution;
     this.undo.disabled = this.back.disabled = game.at === 0;

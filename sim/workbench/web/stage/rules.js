@@ -22,7 +22,7 @@ export class RuleLabel {
     this.el.hidden = !off;
     this.el.classList.toggle("waived", shown.some((frame) => frame.waived));
     this.el.classList.toggle("violated", Boolean(violates));
-    put(this.el, off && [h("b", {}, `${off.label}. `), violates ? `${violates} is violated.` : off.about]);
+    put(this.el, off && [h("b", {}, `${off.label}. `), off.about]);
   }
 }
 
