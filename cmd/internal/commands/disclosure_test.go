@@ -34,8 +34,12 @@ func markedScenarios(t *testing.T) map[string]string {
 }
 
 func TestACopyListsEveryTextThatItDiscloses(t *testing.T) {
+	percents := []int{0, 50, 100}
+	if testing.Short() {
+		percents = []int{50}
+	}
 	for name, template := range markedScenarios(t) {
-		for _, percent := range []int{0, 50, 100} {
+		for _, percent := range percents {
 			t.Run(fmt.Sprintf("%s with %d percent of its titles", name, percent), func(t *testing.T) {
 				newUser(t)
 				markers, placeholders := map[string]string{}, map[string]string{}

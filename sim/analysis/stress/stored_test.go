@@ -45,6 +45,9 @@ func troubledScenario(seed int) string {
 }
 
 func TestTheSavingsLoseNoFinding(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: each case is a whole search")
+	}
 	stored, _ := os.ReadFile(storedFindings)
 	lines := ""
 	for seed := range 100 {

@@ -11,6 +11,9 @@ import (
 
 // TestSettledPlansDoNotChange compares each move's changes with those of a replay that skips no plan.
 func TestSettledPlansDoNotChange(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: it rebuilds every plan after every move")
+	}
 	var files []string
 	for _, l := range []grown.Long{{Plans: 15}, {Plans: 15, Replaces: true}, {Plans: 15, LosesQuorum: true}} {
 		files = append(files, string(l.Scenario()))

@@ -9,6 +9,7 @@ import (
 )
 
 func TestNoCommandChoosesAnExpelledNode(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	m := upWith(t, "ash birch cedar")
 	m.Want(0, "chair birch")

@@ -220,11 +220,9 @@ func wipeDisks(t *testing.T, m harness.LocalCluster, ids ...string) {
 
 // TestNamedQuorumsCommitAndSparesAreReal cuts, wipes and crashes at random among three voters and an observer.
 func TestNamedQuorumsCommitAndSparesAreReal(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
-	seeds, ids := depth.Cases(uint64(6)), fiveCapitals[:4]
-	if testing.Short() {
-		seeds = 2
-	}
+	seeds, ids := max(2, depth.Cases(uint64(6))), fiveCapitals[:4]
 	for seed := range seeds {
 		t.Run(fmt.Sprint("seed", seed), func(t *testing.T) {
 			m, file := harness.NewLocalCluster(t)

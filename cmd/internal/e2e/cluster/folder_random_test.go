@@ -18,6 +18,7 @@ import (
 // TestEachFolderKeepsItsOwnMoves does at random what people do to the folders of local clusters. In the
 // end, each folder must hold the moves that were acknowledged for it, and no others.
 func TestEachFolderKeepsItsOwnMoves(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	sequences := depth.Cases(30)
 	if testing.Short() {

@@ -197,6 +197,7 @@ func TestPrintedCommandsCanBePasted(t *testing.T) {
 }
 
 func TestAdviceFitsTheState(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	p := newPasteShell(t, "data")
 	patient := "--wait=" + harness.Timeout.String()

@@ -62,6 +62,7 @@ func TestThePromptDropsNoFlagSilently(t *testing.T) {
 }
 
 func TestADisturbedPlayIsKept(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	dir := t.TempDir()
 	out := playPiped(t, dir, 0, "lost-veto --keep kept.yaml", "skip 1d", "parley veto truce --as kyiv", "crash london", "restart", "end")

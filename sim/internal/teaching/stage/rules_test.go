@@ -138,11 +138,15 @@ func rivalPresses(r *rand.Rand, s *Stage) (presses []Press) {
 // sentence up to there is true, and the link gives the same steps again. With all rules, there is no violation.
 // The nodes that a violation names, and its first offending index, are drawn and marked.
 func TestRandomPressesWithoutARule(t *testing.T) {
+	seeds := depth.Seeds[uint64](200)
+	if testing.Short() {
+		seeds = seeds[7:10] // both kinds of clicks, and the clock
+	}
 	used := map[string]bool{}
 	for _, off := range []Rule{"", restriction, consistency, entryStorage, voteStorage} {
 		for _, size := range []int{3, 5} {
 			ends := map[string]int{}
-			for _, seed := range depth.Seeds[uint64](200) {
+			for _, seed := range seeds {
 				t.Run(fmt.Sprintf("%d nodes without %q seed %d", size, off, seed), func(t *testing.T) {
 					x, r := newTrial(t, size, off, used), rand.New(rand.NewPCG(seed, 0))
 					if seed%10 == 9 {

@@ -126,7 +126,7 @@ func TestTheSameListGivesTheSameBytes(t *testing.T) {
 		unlistedFile + unlistedClass, unlistedCharter}
 	inputs := depth.Cases(100)
 	if testing.Short() {
-		inputs = 2 * len(kinds)
+		inputs = len(kinds)
 	}
 	for seed := range inputs {
 		r := rand.New(rand.NewPCG(uint64(seed), 10))
