@@ -31,7 +31,7 @@ var sentenceKinds = map[string]*regexp.Regexp{
 		`earlier stage|earlier version|held up by a fault|a different version or stage) \(\d\): ` + someNames + `|` +
 		someNames + ` (?:did not vote|had no vote recorded(?:[^ ]|$)|held back|tried to|lifted an|voted, but|voted after|\w+ (?:\w+ )?an earlier)`),
 	"kept-out": regexp.MustCompile(`because of a fault \(\d\): ` + someNames + `|` + someNames + ` had no vote recorded because of a fault`),
-	"silent":   regexp.MustCompile(`Silence counted as consent[^:]*: no vote from ` + someNames + `|Silence counted as consent for ` + someNames + `[^:]*`),
+	"silent":   regexp.MustCompile(`Silence counted as consent[^:;]*: no vote from ` + someNames + `|Silence counted as consent for ` + someNames + `[^:;]*`),
 }
 
 var toOldVersion = regexp.MustCompile(`version \d+ \(\d+\): (.*)|` + someNames + ` \w+ (?:to |on )?version \d`)
