@@ -12,6 +12,7 @@ import (
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/record"
+	"github.com/parley-sim/parley/node/storage"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -58,7 +59,9 @@ func (h *Host) sameForkAgain() string {
 		if restored, _ := h.stores.RestoredHash(); len(copies) == 0 || restored != "" { // a restored record comes from no repair
 			return ""
 		}
-		earlier, kept = recordIn(copies[len(copies)-1]), " Its record from before the repair is in "+copies[len(copies)-1]+"."
+		latest := copies[len(copies)-1]
+		earlier, _ = readApplied(latest) // after an error, the beginning of the record is enough
+		kept = " Its record from before the repair is in " + latest + "."
 	}
 	now := h.node.Record()
 	both := min(len(now), len(earlier))
@@ -70,23 +73,27 @@ func (h *Host) sameForkAgain() string {
 		`choose the correct record; see "parley restore --help"`
 }
 
-// recordIn returns the record in a data folder that is not in use, or nil if it cannot be read.
-func recordIn(folder string) []terms.Entry {
-	entries, _ := readApplied(folder) // after an error, the beginning of the record is enough
-	return entries
-}
-
 // readApplied returns the applied moves in a data folder that is not in use. With an error, it returns those it could read.
 func readApplied(folder string) ([]terms.Entry, error) {
+	return readRecord(folder, storage.Stores.LastApplied)
+}
+
+// readLogged is like readApplied, but also returns the moves that the folder does not mark as applied.
+func readLogged(folder string) ([]terms.Entry, error) {
+	return readRecord(folder, func(s storage.Stores) (uint64, error) { return s.Log.LastIndex() })
+}
+
+// readRecord returns the moves in a data folder, up to the log index that lastIndex chooses.
+func readRecord(folder string, lastIndex func(storage.Stores) (uint64, error)) ([]terms.Entry, error) {
 	stores, err := disk.Inspect(folder)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = stores.Close() }() // they were only read
-	applied, appliedErr := stores.LastApplied()
+	last, indexErr := lastIndex(stores)
 	f := record.NewFSM(record.Options{})
-	_, err = f.Load(stores, applied)
-	return f.Entries(), errors.Join(appliedErr, err)
+	_, err = f.Load(stores, last)
+	return f.Entries(), errors.Join(indexErr, err)
 }
 
 // Repair repairs a capital whose record differs from that of a majority. It closes the capital, and

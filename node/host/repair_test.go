@@ -11,7 +11,10 @@ import (
 	"testing"
 	"time"
 
+	"go.uber.org/zap"
+
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/internal/undertest"
 	"github.com/parley-sim/parley/node/terms"
@@ -94,6 +97,24 @@ func TestAForkedCapitalIsRepaired(t *testing.T) {
 	if aside, err := filepath.Glob(moscow + ".forked-*/raft.db"); err != nil || len(aside) != 1 {
 		t.Errorf("the files with moscow's old record are %q (error %v), want one", aside, err)
 	}
+
+	// A node stores its applied index every few seconds, so after a kill that index can be any earlier one.
+	last := repaired.Node().Stats().AppliedIndex
+	closeHost(t, repaired)
+	for applied := range last + 1 {
+		storeAppliedIndex(t, moscow, applied)
+		if got := configs[2].SetAside(); len(got) != 1 || got[0].Moves != 2 {
+			t.Errorf("with the stored index %d, SetAside() = %v; want one record with two dropped moves", applied, got)
+		}
+	}
+}
+
+func storeAppliedIndex(t *testing.T, folder string, index uint64) {
+	t.Helper()
+	stores, err := disk.Open(folder, zap.NewNop())
+	must(t, err)
+	must(t, stores.Stable.SetUint64([]byte("parley/applied"), index))
+	must(t, stores.Close())
 }
 
 // TestDeletedDataFolders deletes the data folders of all capitals while they run. Then it restarts
