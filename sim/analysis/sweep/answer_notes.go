@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/advice"
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/chart"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -44,6 +45,11 @@ func (a *answer) planNotes(p *PlanSummary) (n notes) {
 	}
 	if p.EarlyVotes > 0 {
 		n.add("Note", chart.Unsure, "%s", earlyVotesWarning(a.amount(p.EarlyVotes), onPlan))
+	}
+	isOpen := func(o OutcomeShare) bool { return o.Outcome == string(terms.Open) && o.Runs > 0 }
+	if i := slices.IndexFunc(p.Outcomes, isOpen); i >= 0 {
+		n.add("Note", chart.Unsure, `In %s, %s was still open when the run ended. For longer runs, set "horizon" in the file.`,
+			a.amount(p.Outcomes[i].Runs), p.ID)
 	}
 	if p.NotInForce > 0 {
 		n.add("Note", chart.Unsure, "In %s, %s was adopted but did not enter into force.", a.amount(p.NotInForce), p.ID)

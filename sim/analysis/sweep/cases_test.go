@@ -142,3 +142,35 @@ func TestDifferentAdoptedVersionsAreShown(t *testing.T) {
 		"south.replies_in=1d,60h", "window=9d")
 	wantParts(t, textOf(t, s.Answer()), "ADOPTED as v1", "ADOPTED as v2")
 }
+
+func TestAPlanThatOutlastsTheRunNamesTheHorizon(t *testing.T) {
+	noWindow := strings.Replace(slowSouth, ", window: 4d", "", 1)
+	const replies = "south.replies_in=1d,40d"
+	got := textOf(t, summaryOf(t, noWindow, nil, replies).Answer())
+	wantParts(t, got, "In 1 case, truce was still open when the run ended", `"horizon"`)
+
+	got = textOf(t, summaryOf(t, noWindow+"horizon: 60d\n", nil, replies).Answer())
+	wantParts(t, got, "adopted in 2 of 2 cases")
+	if strings.Contains(got, "horizon") {
+		t.Errorf("every vote has closed, but: %s", got)
+	}
+}
+
+func TestTargetsThatRandomFaultsSkipAreNamed(t *testing.T) {
+	const talks = "format: 2\ncapitals: [north, south, isle]\nscript:\n  - {propose: truce, by: north}\n"
+	for _, c := range []struct{ fault, vary, want string }{
+		{"crash: [south, isle]", "crashes=1/d", "Random crashes skip South and Isle, which"},
+		{"cut: [north, isle]", "cuts=1/d", "Random cuts skip 1 of the 3 links, which"},
+		{"cut: [north, isle]", "crashes=1/d", ""},
+	} {
+		file := talks + "  - {at: day 20, for: 1min, " + c.fault + "}\n"
+		w := sweepWith(t, sweep.Config{Text: file, Runs: 2, Vary: []string{c.vary}})
+		sum := w.NewSum(sweep.Shard{})
+		sum.Add(w.Unfinished(1))
+		got := textOf(t, sum.Summary().Answer())
+		wantParts(t, got, c.want)
+		if c.want == "" && strings.Contains(got, "skip") {
+			t.Errorf("%s with %s skips nothing, but: %s", c.vary, c.fault, got)
+		}
+	}
+}

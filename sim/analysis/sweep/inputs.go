@@ -39,6 +39,8 @@ type input struct {
 	perRun float64                               // for random faults: how many a run has on average
 	faults func(x uint64) []faultfile.Fault      // for random faults: those of value number x; otherwise nil
 
+	skippedTargets string // for random faults: a sentence about the nodes or links that they never hit, or ""
+
 	labels  []string           // names of the classes in which values are counted, at most maxClasses; none for the seed
 	classOf func(x uint64) int // returns the class of value number x, as an index of labels; 0 for the seed
 }
