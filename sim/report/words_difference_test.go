@@ -50,3 +50,23 @@ func TestTheLastDayOfAnAgreementWithoutTheFault(t *testing.T) {
 		t.Errorf("the agreement's last day is not day 4:\n%s", got)
 	}
 }
+
+func TestACauseInARequiredPlanBlamesNoHarmlessDelay(t *testing.T) {
+	got := text(t, playOnMachines(t, `format: 2
+capitals: [north, south, west]
+procedure: {rule: majority, veto: [west], window: 4d}
+plans: {truce: {terms: {buffer: 20 km}}, aid: {requires: truce}}
+script:
+  - {at: day 1, propose: truce, by: north}
+  - {at: day 1, propose: aid, by: south}
+  - {at: day 1 12:00, crash: west, for: 1d}
+  - {at: day 2, veto: truce, citing: buffer, by: west}
+  - {at: day 2, consent: aid, by: [north, west]}
+  - {at: day 3 06:00, crash: north, for: 2d}
+  - {when: {recorded: veto}, after: 1d, amend: truce, set: {buffer: 10 km}, by: north}
+  - {at: day 4, consent: truce, by: [south, west]}
+`), report.Options{Width: 300})
+	if strings.Count(got, "changed the outcome of truce, on which this plan depends") != 2 {
+		t.Errorf("the cause, or the last line, does not name the required plan:\n%s", got)
+	}
+}

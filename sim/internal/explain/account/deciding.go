@@ -80,6 +80,9 @@ func (b *Book) addDeciding(p *Plan, final *terms.PlanView) {
 			p.Deciding, p.Hindrances = append(p.Deciding, h), including(p.Hindrances, h)
 		}
 	}
+	if p.Deciding == nil && len(c.without) > 0 {
+		p.Through = changedRequirement(r.report, c.without[0], final.ID)
+	}
 	// Of one step that strikes several capitals, name those that matter.
 	through := FailuresOf(p.Deciding)
 	p.Share = c.share
@@ -88,6 +91,25 @@ func (b *Book) addDeciding(p *Plan, final *terms.PlanView) {
 		isBeside := !slices.Contains(through, f) && slices.ContainsFunc(through, isOfSameStep)
 		return isBeside && !f.strikesOnTheWay(p.Deciding)
 	})
+}
+
+// changedRequirement returns the plan whose other fate explains why an agreement starts in only one of two runs, or "".
+func changedRequirement(this, other *sim.Report, plan string) string {
+	with, without := planIn(this, plan), planIn(other, plan)
+	bothAdopt := with.Agreement != nil && without != nil && without.Agreement != nil
+	if !bothAdopt || HasHeld(with) == HasHeld(without) {
+		return ""
+	}
+	unmet := slices.Concat(with.Agreement.WaitsFor, without.Agreement.WaitsFor)
+	for i := 0; i < len(unmet); i++ {
+		c := unmet[i]
+		a, b := planIn(this, c.Plan), planIn(other, c.Plan)
+		if a != nil && b != nil && Compare(a, b) != Unchanged {
+			return c.Plan
+		}
+		unmet = slices.Concat(unmet, c.All, c.Any)
+	}
+	return ""
 }
 
 // strikesOnTheWay reports whether the step of a failure hindered a move that was made before it. Any node
