@@ -3,13 +3,12 @@ package cluster
 import (
 	"slices"
 
-	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 )
 
 // noteFunc keeps either a fault or a lost move, with the length of the record and the nodes that are out.
-type noteFunc = func(f *scenarios.Fault, lost *terms.Move, length int, down, noQuorum []string)
+type noteFunc = func(f *scenarios.Fault, lost *sim.Played, length int, down, noQuorum []string)
 
 // noting is how far an attached world has passed on the faults and the lost moves of its run.
 type noting struct {
@@ -37,9 +36,9 @@ func (w *attached) Note(r *sim.Report, down, noQuorum []string) {
 		if it.Move.Unreleased {
 			held = append(held, it)
 		} else if !it.Move.Fate.HasEnded() {
-			m := it.Move.Move
+			m := *it.Move
 			if it.Sent {
-				m.Number = w.own.lastNumber(&m)
+				m.Number = w.own.lastNumber(&m.Move)
 			}
 			w.note(nil, &m, len(r.Record), down, noQuorum)
 		}

@@ -38,6 +38,8 @@ type Note struct {
 	Refused terms.Refusal `json:"refused,omitempty"` // why the move was refused without an entry in the record
 	Unseen  bool          `json:"unseen,omitempty"`  // how releases up to 0.13.0 wrote the refusal "unseen"
 
+	Queued bool `json:"queued,omitempty"` // a script holds the move, and retries it if the repair comes during the run
+
 	// What the command saw at its end.
 	Ended    terms.Instant `json:"ended,omitzero"`
 	Down     []string      `json:"down,omitempty"`
