@@ -159,10 +159,15 @@ func (t *target) checkRecord() {
 			"Use a new name in the file, or start over with %s.", console.And(taken), t.startOver())
 	}
 	ids := console.CapitalIDs(t.state.Charter())
-	isOut := func(id string) bool { return t.state.IsExpelled(id) || t.state.HasLeft(id) }
-	if len(ids) != len(t.conference.Charter.Capitals) || slices.ContainsFunc(ids, isOut) {
+	if len(ids) != len(t.conference.Charter.Capitals) || slices.ContainsFunc(ids, t.state.IsExpelled) {
 		t.refuse("The cluster's members have changed, so the run cannot be simulated first. "+
 			"To start over, run %s.", t.startOver())
+	}
+	for _, id := range ids {
+		if t.state.HasLeft(id) && !t.state.IsExpelled(id) {
+			t.refuse("%s has left the talks, so the run cannot be simulated first. To bring it back, run %s.",
+				t.state.Charter().Name(id), t.Command("return", advice.Flag("as", id)...))
+		}
 	}
 	if len(t.state.Pledges()) > 0 {
 		t.refuse("The record has pledges, so the run cannot be simulated first. To start over, run %s.", t.startOver())

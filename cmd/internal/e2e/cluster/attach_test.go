@@ -50,6 +50,10 @@ func TestScriptRefusalsChangeNothing(t *testing.T) {
 	m.wantRun(0, "script: [{propose: pause, lasts: 2d, by: [north, south, isle]}]", "ADOPTED")
 	m.wantRefusal(2, "script: [{at: day 4, say: hello, by: north}]", "deadline of pause", "can end the agreement")
 
+	m.Want(0, "leave --as isle")
+	pasteAll(t, ".", m.wantRun(2, proposal, "Isle has left the talks", "parley return"))
+	m.wantRun(0, "script: [{say: back, by: isle}]")
+
 	m.Want(0, "cut north south")
 	m.wantRefusal(3, proposal, "parley heal")
 	m.w.Down("talks")
