@@ -80,7 +80,7 @@ func (w Words) aboutAgreement(p *account.Plan) []Line {
 	for _, x := range p.Answers {
 		switch {
 		case x.Counts == terms.Consent:
-		case x.Is == account.None && (x.Joined && x.Attempt() != account.AttemptLost || x.Late && x.Attempt() == account.AttemptRefused):
+		case x.Is == account.None && (x.Joined && x.Attempt() != account.AttemptLost || x.IsOnlyLate()):
 			latecomers = append(latecomers, x.Capital)
 		default:
 			lacking = append(lacking, x)
@@ -97,7 +97,10 @@ func (w Words) aboutAgreement(p *account.Plan) []Line {
 		add("In the vote, %s.", strings.Join(others, "; "))
 	}
 	addAll(w.alsoKeptOut(p, lacking))
-	if len(latecomers) > 0 {
+	mayHaveTriedInTime := w.book.KnowsOnlyRecord() && w.omitted == nil // a proof tells only what is signed
+	if len(latecomers) > 0 && mayHaveTriedInTime {
+		add("%s had a vote recorded after the close.", w.List(latecomers))
+	} else if len(latecomers) > 0 {
 		add("%s voted after the vote had closed.", w.List(latecomers))
 	}
 	answers, _ := w.answersAgainst(p)

@@ -75,7 +75,11 @@ func (w Words) attempt(a account.Answer, who []string) string {
 	case account.AttemptRefused:
 		refused := owned(&a.Refused.Move) + toVersion(&a.Refused.Move, a.OldVersion(a.Refused))
 		refused += only(a.Early, " in an earlier stage")
-		refused += only(a.Late, " came after the vote had closed, and")
+		came := " came"
+		if w.book.KnowsOnlyRecord() { // the capital may have tried in time
+			came = " reached the record"
+		}
+		refused += only(a.Late, came+" after the vote had closed, and")
 		if len(who) > 1 {
 			return refused + " were refused"
 		}

@@ -53,6 +53,8 @@ func (c *Conference) card(p *account.Plan, a account.Answer) Party {
 		}
 	case !p.Closed && a.Stage == p.View.Stage:
 		card.Word = "no vote recorded yet"
+	case a.Refused != nil && a.Late && c.words.Book().KnowsOnlyRecord():
+		card.Word = "vote recorded too late"
 	case a.Refused != nil && a.Late:
 		card.Word = "voted too late"
 	case a.Refused != nil && a.OldVersion(a.Refused) > 0:

@@ -210,7 +210,7 @@ func (c *Conference) unmetConditions(p *account.Plan, ids []string) (clauses []s
 // unanswered says of parties without an answer which fault hindered them, what they tried, or that they tried nothing.
 func (c *Conference) unanswered(p *account.Plan, ids []string) (clauses []string) {
 	var hindrances []account.Hindrance
-	var idle, attempts []string
+	var idle, outdated, attempts []string
 	tried := map[string][]string{}
 	for _, id := range ids {
 		switch a := p.Answer(id); {
@@ -218,9 +218,11 @@ func (c *Conference) unanswered(p *account.Plan, ids []string) (clauses []string
 			hindrances = append(hindrances, *a.Fault)
 		case a.Attempt() == account.NoAttempt:
 			idle = append(idle, id)
+		case a.Attempt() == account.AttemptOtherText && c.words.Book().KnowsOnlyRecord(): // a later vote may be lost
+			outdated = append(outdated, id)
 		default:
 			did := c.words.Did(*a)
-			if a.Attempt() == account.AttemptOtherText && !c.words.Book().KnowsOnlyRecord() { // that answer has not decided
+			if a.Attempt() == account.AttemptOtherText { // that answer has not decided
 				did += fmt.Sprint(", but did not vote on version ", p.View.Version)
 			}
 			if tried[did] = append(tried[did], id); len(tried[did]) == 1 {
@@ -232,6 +234,9 @@ func (c *Conference) unanswered(p *account.Plan, ids []string) (clauses []string
 		clauses = append(clauses, "No vote from "+c.few(idle)+" has been recorded.")
 	} else if idle != nil && !p.NeededNoMoreAnswers() {
 		clauses = append(clauses, c.who(idle, "did not vote", "did not vote"))
+	}
+	if outdated != nil {
+		clauses = append(clauses, fmt.Sprintf("No vote from %s has been recorded for version %d.", c.few(outdated), p.View.Version))
 	}
 	for _, did := range attempts {
 		clauses = append(clauses, c.who(tried[did], did, did))

@@ -157,6 +157,7 @@ func (s *Session) lostMoves(ctx context.Context, plans []terms.PlanView) map[str
 
 // cameTooLate reports whether the vote on a plan was over when a lost move was tried, so that no fault kept the move
 // from counting. A proposal can still open a new vote, and a consent can still join an agreement that lasts.
+// The other answers count again while there is a vote on an extension.
 func cameTooLate(n *notes.Note, record []terms.Entry) bool {
 	isLate := false
 	for i := range record {
@@ -171,9 +172,15 @@ func cameTooLate(n *notes.Note, record []terms.Entry) bool {
 				isLate = e.Detail != string(terms.Adopted) || n.Move.Verb != terms.VerbConsent
 			case terms.EventExpired, terms.EventCollapsed:
 				isLate = true
+			case terms.EventExtended:
+				isLate = n.Move.Verb != terms.VerbConsent
 			case terms.EventStageOpened:
 				isLate = false
 			}
+		}
+		asksForExtension := x.Move.Verb == terms.VerbExtend && x.Move.Plan == n.Move.Plan && x.Move.Step == ""
+		if cameBefore && asksForExtension && !x.Result.Refused && mayAnswerExtension(n.Move) {
+			isLate = false
 		}
 	}
 	return isLate && n.Move.Verb != terms.VerbPropose

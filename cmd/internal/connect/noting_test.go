@@ -48,6 +48,8 @@ func TestAMoveAfterTheVoteIsNotLost(t *testing.T) {
 	opened := event(1, terms.EventStageOpened, "")
 	lapsed := []terms.Entry{opened, event(5, terms.EventDecided, terms.Lapsed), event(8, terms.EventStageOpened, "")}
 	adopted := []terms.Entry{opened, event(5, terms.EventDecided, terms.Adopted), event(8, terms.EventExpired, "")}
+	request := terms.Entry{Move: terms.Move{Verb: terms.VerbExtend, Plan: "truce", Time: 6}}
+	extended := []terms.Entry{opened, adopted[1], request, event(8, terms.EventExtended, "")}
 	for name, c := range map[string]struct {
 		record []terms.Entry
 		verb   terms.Verb
@@ -63,6 +65,9 @@ func TestAMoveAfterTheVoteIsNotLost(t *testing.T) {
 		"in a new vote":                 {lapsed, terms.VerbConsent, 9, 3, false},
 		"a veto after the adoption":     {adopted, terms.VerbVeto, 6, 2, true},
 		"a consent that would join":     {adopted, terms.VerbConsent, 6, 2, false},
+		"a veto of an extension":        {extended, terms.VerbVeto, 7, 3, false},
+		"a veto after the extension":    {extended, terms.VerbVeto, 9, 4, true},
+		"an amendment of an extension":  {extended, terms.VerbAmend, 7, 3, true},
 		"a consent after the expiry":    {adopted, terms.VerbConsent, 9, 3, true},
 	} {
 		n := &notes.Note{Time: c.at, Length: c.length, Move: &terms.Move{Verb: c.verb, Plan: "truce"}}

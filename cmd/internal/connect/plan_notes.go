@@ -20,10 +20,16 @@ func faultNotes(words report.Words, v *terms.PlanView, lost []*terms.Move, netwo
 			notes[id] = append(notes[id], note)
 		}
 	}
+	told := words.Book().Plan(v)
 	for _, m := range lost {
-		add(m.Capital, report.MoveNoun(m)+" not recorded")
+		a := told.Answer(m.Capital)
+		if a != nil && a.IsOnlyLate() && a.Refused.Move.Verb == m.Verb { // the table has a note on that retry too
+			add(m.Capital, "an earlier "+report.MoveNoun(m)+" was not recorded")
+		} else {
+			add(m.Capital, report.MoveNoun(m)+" not recorded")
+		}
 	}
-	for _, stage := range words.Book().Plan(v).Stages {
+	for _, stage := range told.Stages {
 		isUnmet := !stage.Passed && (v.Outcome == terms.Open || v.Outcome == terms.Lapsed)
 		for _, a := range stage.Answers {
 			isMissed := isUnmet || a.BySilence() || stage.Passed && !stage.Early
@@ -49,13 +55,14 @@ func nodeNote(n *host.Network, id string) string {
 	return "its node is now partitioned"
 }
 
-// retryText says how to retry each capital's last lost vote on an open plan.
+// retryText says how to retry each capital's last lost vote on an open plan, or on its extension.
 func (s *Session) retryText(words report.Words, v *terms.PlanView, lost []*terms.Move, network func() *host.Network,
 	o text.Options) string {
 	page := text.NewPage(o)
 	for i, m := range lost {
 		isLaterVote := func(x *terms.Move) bool { return x.Capital == m.Capital && x.IsAnswer() }
-		if v.Outcome != terms.Open || !m.IsAnswer() || slices.ContainsFunc(lost[i+1:], isLaterVote) {
+		canCount := v.Outcome == terms.Open || isOnOpenExtension(v, m)
+		if !canCount || !m.IsAnswer() || slices.ContainsFunc(lost[i+1:], isLaterVote) {
 			continue
 		}
 		if slices.Contains(network().Expelled, m.Capital) {
@@ -74,6 +81,16 @@ func (s *Session) retryText(words report.Words, v *terms.PlanView, lost []*terms
 		page.Line("  " + s.voteCommand(m, v.Version))
 	}
 	return page.String()
+}
+
+// isOnOpenExtension reports whether a move would be an answer in a vote on extending an agreement.
+func isOnOpenExtension(v *terms.PlanView, m *terms.Move) bool {
+	return v.Agreement != nil && v.Agreement.Extension != nil && mayAnswerExtension(m)
+}
+
+// mayAnswerExtension is false for a consent, by which a capital joins the agreement.
+func mayAnswerExtension(m *terms.Move) bool {
+	return m.Verb == terms.VerbLift || m.IsAnswer() && m.Verb != terms.VerbConsent
 }
 
 // repairFor reports whether a capital's node needs a repair before it can record moves, and returns the next step.

@@ -157,3 +157,32 @@ func TestANodeIsNotStalledBeforeItsAdmissionOrItsStart(t *testing.T) {
 		t.Errorf("want one stall from 60 s: %+v", all)
 	}
 }
+
+// A record does not show when a capital tried to vote, so the page must not make the capital the cause.
+func TestTheLivePageBlamesNoCapitalForAMissingVote(t *testing.T) {
+	const talks = `capitals: [isle, south]
+procedure: {rule: unanimous, window: 5d}
+plans: {dam: {terms: {height: low}}}
+script:
+  - {at: 0h, propose: dam, by: isle}
+`
+	for _, c := range []struct{ script, want, not string }{
+		{"  - {at: 9d, consent: dam, by: south}", "South had a vote recorded too late.", "voted too late"},
+		{"  - {at: 1d, veto: dam, citing: height, by: south}\n  - {at: 2d, amend: dam, set: {height: high}, by: isle}",
+			"No vote from South has been recorded for version 2.", "South vetoed version 1."},
+	} {
+		s, _ := scenarios.Parse("dam.yaml", []byte(talks+c.script))
+		r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
+		if err != nil {
+			t.Fatal(err)
+		}
+		l := NewLive(&r.Scenario.Charter)
+		for i := range r.Record {
+			l.Move(&r.Record[i])
+		}
+		told, _, _ := l.news(l.generation, 0)
+		if !strings.Contains(told, c.want) || strings.Contains(told, c.not) {
+			t.Errorf("want %q, and not %q: %s", c.want, c.not, told)
+		}
+	}
+}

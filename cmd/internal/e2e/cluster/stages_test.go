@@ -37,7 +37,8 @@ func TestASilenceInAnEarlierStageIsTold(t *testing.T) {
 	m.Want(0, "heal")
 	m.Want(1, "veto truce --as south")
 	m.Want(0, "consent truce --as isle")
-	const late = "South none silence counted as consent in stage “parties”; its veto came after the vote had closed, and was refused"
+	const late = "South none silence counted as consent in stage “parties”; " +
+		"its veto reached the record after the vote had closed, and was refused"
 	m.Want(0, "plans", late)
 	m.Want(0, "backup -o "+backup)
 	for _, command := range [][]string{{"verify", backup}, {"restore", backup, "--dry-run"}} {
@@ -94,4 +95,32 @@ func TestAFailedRestoreKeepsAnExpelledSource(t *testing.T) {
 	}
 	stdout, _ := harness.RunParley(t, 0, restore...)
 	harness.WantText(t, stdout, "is empty because this capital was expelled (the old data is in")
+}
+
+func TestALostVetoOfAnExtensionCanBeRetried(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m := upWith(t, "north south isle --rule majority --veto isle")
+	m.Want(0, "propose truce --set zone=wide --lasts 10d --as all")
+	m.Want(0, "extend truce --for 90d --as north,south")
+	m.Want(0, "crash isle")
+	m.Want(3, "veto truce --as isle --wait 1s", "The vote on extending truce continues without this move.")
+	inOwnProcess(m, 0, "restart", "isle")
+	m.Want(0, "plan truce", "veto not recorded")
+	pasteAll(t, ".", inOwnProcess(m, 0, "plan", "truce"))
+	m.Want(0, "skip")
+	m.Want(0, "plan truce", "was not extended")
+}
+
+func TestALateRetryIsToldApartFromTheLostVeto(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m := upWith(t, "north south isle --rule majority --veto isle")
+	m.Want(0, "propose truce --set zone=wide --as north,south")
+	m.Want(0, "crash isle")
+	m.Want(3, "veto truce --as isle --wait 1s")
+	m.Want(0, "call truce --as north")
+	inOwnProcess(m, 0, "restart", "isle")
+	m.Want(1, "veto truce --as isle")
+	m.Want(0, "plan truce", "its veto reached the record after the vote had closed", "an earlier veto was not recorded")
 }

@@ -29,7 +29,7 @@ var sentenceKinds = map[string]*regexp.Regexp{
 	"on-condition": regexp.MustCompile(`unmet condition \(\d\): ` + someNames + `|` + someNames + ` set a condition`),
 	"none": regexp.MustCompile(`(?:not voted|no vote recorded|held back|refused|too late|lifted|` +
 		`earlier stage|earlier version|held up by a fault|a different version or stage) \(\d\): ` + someNames + `|` +
-		someNames + ` (?:did not vote|had no vote recorded(?:[^ ]|$)|held back|tried to|lifted an|voted, but|voted after|\w+ (?:\w+ )?an earlier)`),
+		someNames + ` (?:did not vote|had no vote recorded(?:[^ ]|$)|had a vote recorded|held back|tried to|lifted an|voted, but|voted after|\w+ (?:\w+ )?an earlier)`),
 	"kept-out": regexp.MustCompile(`because of a fault \(\d\): ` + someNames + `|` + someNames + ` had no vote recorded because of a fault`),
 	"silent":   regexp.MustCompile(`Silence counted as consent[^:;]*: no vote from ` + someNames + `|Silence counted as consent for ` + someNames + `[^:;]*`),
 }
@@ -85,7 +85,7 @@ var cardKinds = map[string]string{"consented": "consented", "consented condition
 	"silent, counted as consent": "silent", "not counted due to a fault": "kept-out", "no vote recorded": "none",
 	"no vote recorded yet": "none", "holds back consent": "none", "stage not reached": "none",
 	"consented after the vote": "none", "voted too late": "none", "vote not counted": "none",
-	"refused: old version": "none", "vote delayed by a fault": "none"}
+	"refused: old version": "none", "vote delayed by a fault": "none", "vote recorded too late": "none"}
 
 var hypothetical = regexp.MustCompile(`(?i)\bwould\b|no known|unknown`)
 

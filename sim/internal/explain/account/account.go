@@ -128,6 +128,9 @@ func (a Answer) IsIdle() bool {
 	return !a.IsMove() && a.Attempt() == NoAttempt && a.Fault == nil && a.Away == ""
 }
 
+// IsOnlyLate reports whether all that is known of a party's answer is that it was refused after the vote had closed.
+func (a Answer) IsOnlyLate() bool { return a.Late && a.Attempt() == AttemptRefused }
+
 // SaysNo reports whether the party has objected or vetoed.
 func (a Answer) SaysNo() bool { return a.Is == Objected || a.Is == Vetoed }
 
