@@ -330,7 +330,10 @@ const maxList = 200
 // sets matches each set in a list, such as "[a,b]".
 var sets = regexp.MustCompile(`\[[^\]]*\]`)
 
-// splitList splits a list into its values, which are separated by commas. A comma within a set, or
+// quotedValue matches one value in quotes.
+var quotedValue = regexp.MustCompile(`^("[^"]*"|'[^']*')$`)
+
+// splitList splits a list into its values, which are separated by commas. A comma within a set or quotes, or
 // within an option of a choice, separates nothing: "[a,b],[a]" has two values.
 func splitList(values string, options []string) ([]string, error) {
 	if strings.Count(sets.ReplaceAllString(values, ""), ",") >= maxList {
@@ -343,7 +346,7 @@ func splitList(values string, options []string) ([]string, error) {
 		for i := range parts { // a value can contain commas, so find the longest text that is one value
 			item := strings.TrimSpace(strings.Join(parts[:i+1], ","))
 			isSet := strings.HasPrefix(item, "[") && strings.Index(item, "]") == len(item)-1
-			if isSet || slices.Contains(options, strings.Trim(item, `"'`)) {
+			if isSet || quotedValue.MatchString(item) || slices.Contains(options, strings.Trim(item, `"'`)) {
 				n = i + 1
 			}
 			if isSet && len(options) == 0 {

@@ -224,6 +224,10 @@ func TestOptionsWithCommas(t *testing.T) {
 			}
 		}
 	}
+	_, err = sweep.New(sweep.Config{Text: src, Vary: []string{`seat="Bern, by the river",Geneva`}, Runs: 2, Direct: true}, s)
+	if err == nil || !strings.Contains(err.Error(), `"Bern, by the river"`) || strings.Contains(err.Error(), "quote") {
+		t.Errorf("got the error %v, want one about the unknown value", err)
+	}
 }
 
 // TestManySets checks that --vary can list 200 sets of capitals for a term, but not 201.

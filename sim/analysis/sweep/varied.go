@@ -46,7 +46,12 @@ func (w *Sweep) fileOf(run int) (*faultfile.File, error) {
 func (w *Sweep) baseFileOf(run int) (*faultfile.File, error) {
 	if w.votes != nil {
 		changed := w.votes.of(run)
-		return &faultfile.File{Text: string(changed.Text), Scenario: changed.Scenario}, nil
+		file := &faultfile.File{Text: string(changed.Text), Scenario: changed.Scenario}
+		about := "" // the note about the vote would be wrong in a saved file, which has its own expectations
+		if w.votes.own.About != "" {
+			about = strconv.Quote(w.votes.own.About)
+		}
+		return file.Edited(faultfile.Set(about, "about"))
 	}
 	file, err := faultfile.Read(w.Text)
 	if err == nil {

@@ -53,3 +53,15 @@ func TestRuleAndVetoErrors(t *testing.T) {
 		}
 	}
 }
+
+func TestASavedRunHasTheAboutOfItsFile(t *testing.T) {
+	for about, line := range map[string]string{"": "", "Two rounds.": "about: Two rounds.\n"} {
+		w, err := sweepOf(t, vetoedTalks+line, "rule=majority,unanimous")
+		check(t, err)
+		saved, err := w.ScenarioOfFile(1)
+		check(t, err)
+		if saved.About != about {
+			t.Errorf("got %q, want %q", saved.About, about)
+		}
+	}
+}
