@@ -69,6 +69,25 @@ func TestDetailsHaveTheBeginningAndTheEnd(t *testing.T) {
 	mustShow(t, p, ".details-pane", "fault: ", "repair: the partition heals")
 }
 
+func TestTheHeadSaysThatAVetoedValueWasAdopted(t *testing.T) {
+	run := playUntraced(t, `format: 2
+capitals: [north, south, isle]
+procedure:
+  on_amendment: stay
+  stages:
+    - {name: parties, members: [north, south], rule: unanimous}
+    - {name: backers, members: [north, isle], rule: unanimous}
+script:
+  - {at: day 1, propose: truce, terms: {guards: foreign}, by: north}
+  - {at: day 2, veto: truce, citing: guards, by: south}
+  - {at: day 3, amend: truce, set: {guards: none}, by: north}
+  - {at: day 3, consent: truce, by: south}
+  - {at: day 4, amend: truce, set: {guards: foreign}, by: north}
+  - {at: day 4, consent: truce, by: isle}`)
+	p := browser.Open(t, savePage(t, "", run), 1366, 768, false)
+	mustShow(t, p, ".run-head .outcome", "South vetoed v1, which had the same guards.")
+}
+
 func TestTheHeadMentionsEveryVeto(t *testing.T) {
 	const talks = `format: 2
 capitals: [north, south, isle, hill, dune]
