@@ -120,9 +120,15 @@ func NoteRefused(ctx context.Context, e *console.Env, s *Session, m terms.Move, 
 	addNote(e, s.Config, n)
 }
 
+// lostMove is a move that a failure has kept from the record.
+type lostMove struct {
+	*terms.Move
+	isOnExtension bool // it was an answer in the vote on extending an agreement
+}
+
 // lostMoves returns, by plan, the timely answers and offers that a failure has kept from the record, unless a later
 // answer or text has replaced them.
-func (s *Session) lostMoves(ctx context.Context, plans []terms.PlanView) map[string][]*terms.Move {
+func (s *Session) lostMoves(ctx context.Context, plans []terms.PlanView) map[string][]lostMove {
 	var all []notes.Note
 	if folder := NotesFolder(s.Config); folder != "" {
 		all, _ = notes.Read(folder) // those that can be read are still true
@@ -139,20 +145,41 @@ func (s *Session) lostMoves(ctx context.Context, plans []terms.PlanView) map[str
 	if !slices.ContainsFunc(all, isOnPlans) || s.EachMove(ctx, 1, node.Local, take) != nil {
 		return nil
 	}
-	lost := map[string][]*terms.Move{}
+	lost := map[string][]lostMove{}
 	for _, n := range notes.Place(all, entries) {
-		outdates := func(x terms.Entry) bool { return replaces(&x, n.Move) }
-		isOwnVote := func(m *terms.Move) bool { return m.Capital == n.Move.Capital && m.IsAnswer() }
+		isOwnVote := func(m lostMove) bool { return m.Capital == n.Move.Capital && m.IsAnswer() }
 		switch {
 		case !isOnPlans(n) || n.Length > uint64(len(entries)):
 		case cameTooLate(&n, entries):
 		case n.IsRepeat: // the capital's last word is the vote that counts
 			lost[n.Move.Plan] = slices.DeleteFunc(lost[n.Move.Plan], isOwnVote)
-		case !slices.ContainsFunc(entries[n.Length:], outdates):
-			lost[n.Move.Plan] = append(lost[n.Move.Plan], n.Move)
+		case !isReplaced(n.Move, entries[n.Length:]):
+			wasAdopted := slices.ContainsFunc(entries[:n.Length], func(x terms.Entry) bool { return adopts(&x, n.Move.Plan) })
+			lost[n.Move.Plan] = append(lost[n.Move.Plan], lostMove{n.Move, wasAdopted && mayAnswerExtension(n.Move)})
 		}
 	}
 	return lost
+}
+
+func adopts(x *terms.Entry, plan string) bool {
+	return slices.ContainsFunc(x.Result.Events, func(e terms.Event) bool {
+		return e.Plan == plan && e.Kind == terms.EventDecided && e.Detail == string(terms.Adopted)
+	})
+}
+
+// isReplaced reports whether the entries after a lost move make it moot.
+// If the plan is adopted among them, a later no counts only for an extension, so it does not make up for the lost vote.
+func isReplaced(lost *terms.Move, later []terms.Entry) bool {
+	isAdopted := false
+	for i := range later {
+		x := &later[i]
+		isOnOtherVote := isAdopted && mayAnswerExtension(&x.Move)
+		if !isOnOtherVote && replaces(x, lost) {
+			return true
+		}
+		isAdopted = isAdopted || adopts(x, lost.Plan)
+	}
+	return false
 }
 
 // cameTooLate reports whether the vote on a plan was over when a lost move was tried, so that no fault kept the move

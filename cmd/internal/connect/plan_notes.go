@@ -13,7 +13,7 @@ import (
 
 // faultNotes returns, by capital, the moves on a plan that were lost, and what is wrong with the node of a capital whose
 // vote is missing. A cluster cannot know how its network was during a vote that has closed, so that is in the present tense.
-func faultNotes(words report.Words, v *terms.PlanView, lost []*terms.Move, network func() *host.Network) map[string][]string {
+func faultNotes(words report.Words, v *terms.PlanView, lost []lostMove, network func() *host.Network) map[string][]string {
 	notes := map[string][]string{}
 	add := func(id, note string) {
 		if note != "" && !slices.Contains(notes[id], note) {
@@ -23,10 +23,13 @@ func faultNotes(words report.Words, v *terms.PlanView, lost []*terms.Move, netwo
 	told := words.Book().Plan(v)
 	for _, m := range lost {
 		a := told.Answer(m.Capital)
-		if a != nil && a.IsOnlyLate() && a.Refused.Move.Verb == m.Verb { // the table has a note on that retry too
-			add(m.Capital, "an earlier "+report.MoveNoun(m)+" was not recorded")
-		} else {
-			add(m.Capital, report.MoveNoun(m)+" not recorded")
+		switch noun := report.MoveNoun(m.Move); {
+		case m.isOnExtension:
+			add(m.Capital, noun+" on the extension not recorded")
+		case a != nil && a.IsOnlyLate() && a.Refused.Move.Verb == m.Verb: // the table has a note on that retry too
+			add(m.Capital, "an earlier "+noun+" was not recorded")
+		default:
+			add(m.Capital, noun+" not recorded")
 		}
 	}
 	for _, stage := range told.Stages {
@@ -56,19 +59,19 @@ func nodeNote(n *host.Network, id string) string {
 }
 
 // retryText says how to retry each capital's last lost vote on an open plan, or on its extension.
-func (s *Session) retryText(words report.Words, v *terms.PlanView, lost []*terms.Move, network func() *host.Network,
+func (s *Session) retryText(words report.Words, v *terms.PlanView, lost []lostMove, network func() *host.Network,
 	o text.Options) string {
 	page := text.NewPage(o)
 	for i, m := range lost {
-		isLaterVote := func(x *terms.Move) bool { return x.Capital == m.Capital && x.IsAnswer() }
-		canCount := v.Outcome == terms.Open || isOnOpenExtension(v, m)
+		isLaterVote := func(x lostMove) bool { return x.Capital == m.Capital && x.IsAnswer() }
+		canCount := v.Outcome == terms.Open || m.isOnExtension && isOnOpenExtension(v, m.Move)
 		if !canCount || !m.IsAnswer() || slices.ContainsFunc(lost[i+1:], isLaterVote) {
 			continue
 		}
 		if slices.Contains(network().Expelled, m.Capital) {
 			continue
 		}
-		retry := "To retry " + words.Whose(m.Capital) + " " + report.MoveNoun(m)
+		retry := "To retry " + words.Whose(m.Capital) + " " + report.MoveNoun(m.Move)
 		if repair, isNeeded := s.repairFor(network(), m.Capital); isNeeded {
 			page.Para(text.Plain, "", "", Paragraph(repair))
 			retry += " after that"
@@ -78,7 +81,7 @@ func (s *Session) retryText(words report.Words, v *terms.PlanView, lost []*terms
 			continue
 		}
 		page.Para(text.Plain, "", "", retry+":")
-		page.Line("  " + s.voteCommand(m, v.Version))
+		page.Line("  " + s.voteCommand(m.Move, v.Version))
 	}
 	return page.String()
 }

@@ -106,7 +106,7 @@ func TestALostVetoOfAnExtensionCanBeRetried(t *testing.T) {
 	m.Want(0, "crash isle")
 	m.Want(3, "veto truce --as isle --wait 1s", "The vote on extending truce continues without this move.")
 	inOwnProcess(m, 0, "restart", "isle")
-	m.Want(0, "plan truce", "veto not recorded")
+	m.Want(0, "plan truce", "veto on the extension not recorded")
 	pasteAll(t, ".", inOwnProcess(m, 0, "plan", "truce"))
 	m.Want(0, "skip")
 	m.Want(0, "plan truce", "was not extended")
@@ -123,4 +123,19 @@ func TestALateRetryIsToldApartFromTheLostVeto(t *testing.T) {
 	inOwnProcess(m, 0, "restart", "isle")
 	m.Want(1, "veto truce --as isle")
 	m.Want(0, "plan truce", "its veto reached the record after the vote had closed", "an earlier veto was not recorded")
+}
+
+func TestARetryThatCountsForAnExtensionLeavesTheVetoLost(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m := upWith(t, "north south isle --rule majority --veto isle")
+	m.Want(0, "propose peace --set line=river --lasts 10d --as isle,north")
+	m.Want(0, "crash isle")
+	m.Want(3, "veto peace --as isle --wait 1s")
+	m.Want(0, "call peace --as north")
+	inOwnProcess(m, 0, "restart", "isle")
+	m.Want(0, "veto peace --as isle")
+	if told := m.Want(0, "plan peace", "veto not recorded"); strings.Contains(told, "To retry") {
+		t.Errorf("the vote on the plan is over, but: %s", told)
+	}
 }
