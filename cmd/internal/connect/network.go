@@ -16,6 +16,16 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
+// AwaitNetwork returns the network when a test is true of it, or when ctx ends.
+func (s *Session) AwaitNetwork(ctx context.Context, test func(*host.Network) bool) *host.Network {
+	for {
+		n := s.Network(context.WithoutCancel(ctx)) // it has limits of its own; if cancelled, all would seem down
+		if test(n) || !host.Pause(ctx, 50*time.Millisecond) {
+			return n
+		}
+	}
+}
+
 // QuorumText says who has a quorum, who leads, and which running voters do not count.
 func QuorumText(n *host.Network) string { return quorumAndLeader(n) + HinderedText(n) }
 

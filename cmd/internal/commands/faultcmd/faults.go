@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"time"
 
 	"github.com/urfave/cli/v2"
 
@@ -128,7 +127,7 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 		done, err = changeLines(ctx, c, s, conference, f)
 	}
 	if errors.As(err, &partlyDone{}) && len(f.Capitals) > 0 {
-		connect.NoteFault(e, s, note, f, awaitNetwork(ctx, s, (*host.Network).Settled))
+		connect.NoteFault(e, s, note, f, s.AwaitNetwork(ctx, (*host.Network).Settled))
 	}
 	if err != nil {
 		return err
@@ -136,7 +135,7 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 	if f.Leader != "" {
 		done += " The leader was " + f.Leader + "."
 	}
-	awaitNetwork(ctx, s, (*host.Network).Settled)
+	s.AwaitNetwork(ctx, (*host.Network).Settled)
 	n := s.Status(c.Context, nil, node.Local).Network // also after the time of --wait
 	connect.NoteFault(e, s, note, f, n)
 	text := done + "\n" + expelledText(n, f) + connect.QuorumText(n) + s.LinesText(n) + s.ImpairedText(n) +
@@ -175,7 +174,7 @@ func withLeader(ctx context.Context, s *connect.Session, f *scenarios.Fault,
 	if !f.NamesLeader(charter) {
 		return f, nil
 	}
-	n := awaitNetwork(ctx, s, func(n *host.Network) bool { return n.Leader != "" || !n.CanElect() })
+	n := s.AwaitNetwork(ctx, func(n *host.Network) bool { return n.Leader != "" || !n.CanElect() })
 	if n.Leader == "" {
 		return nil, fmt.Errorf("the cluster has no leader, so nothing was changed. %s",
 			connect.QuorumText(n)+s.LinesText(n)+s.DownText(n))
@@ -186,14 +185,4 @@ func withLeader(ctx context.Context, s *connect.Session, f *scenarios.Fault,
 			n.Leader)
 	}
 	return f, nil
-}
-
-// awaitNetwork returns the network when a test is true of it, or when ctx ends.
-func awaitNetwork(ctx context.Context, s *connect.Session, test func(*host.Network) bool) *host.Network {
-	for {
-		n := s.Network(context.WithoutCancel(ctx)) // it has limits of its own; if cancelled, all would seem down
-		if test(n) || !host.Pause(ctx, 50*time.Millisecond) {
-			return n
-		}
-	}
 }

@@ -190,7 +190,7 @@ func withoutFolder(conference *host.Conference, state *api.State) (ids []string)
 // awaitTime waits until the record has reached a time, and makes s.reader read from the leader. It gives
 // up if no leader can be elected, and then returns the network that shows why.
 func awaitTime(ctx context.Context, s *connect.Session, target terms.Instant) (reached bool, n *host.Network) {
-	n = awaitNetwork(ctx, s, func(n *host.Network) bool {
+	n = s.AwaitNetwork(ctx, func(n *host.Network) bool {
 		leader := slices.IndexFunc(s.Peers, func(p host.Peer) bool { return p.Capital == n.Leader })
 		if leader < 0 {
 			return !n.CanElect()

@@ -6,12 +6,14 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
 
 	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
+	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/check"
@@ -37,6 +39,12 @@ func TestScriptRefusalsChangeNothing(t *testing.T) {
 		"script: [{consent: earlier, by: north}]":                        {"cannot vote on a plan"},
 	} {
 		m.wantRefusal(2, body, reasons...)
+	}
+
+	refusal := m.run(proposal, "--rule", "majority").Stderr
+	harness.WantText(t, refusal, "With {rule: majority}, a plan needs 2 of 3", "Remove or change --rule")
+	if strings.Contains(refusal, "--fresh") {
+		t.Errorf("a new cluster would have the file's rule too: %s", refusal)
 	}
 
 	before := m.recordAndClocks()
@@ -130,6 +138,26 @@ func TestDisturbedScriptStops(t *testing.T) {
 			m.Want(0, "plan truce --local --at north", "1 of the 3")
 		})
 	}
+}
+
+// The followers of a leader that has just died still name it, and so do not seem to be cut off.
+func TestDisturbedScriptNamesAllNodesWithoutAQuorum(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	m := upForScripts(t)
+	script := "script:\n- {at: day 1, isolate: isle}\n- {at: day 1, propose: truce, by: north}\n" +
+		strings.Repeat("- {at: day 1, say: more, by: north}\n", 400)
+	p := harness.StartParley(t, "run", m.file(script), "--data", m.Folder)
+	m.Eventually(0, "plan truce")
+	m.w.Check(p.Cmd.Process.Signal(syscall.SIGSTOP))
+	configs, err := host.Configs(filepath.Join(m.Folder, "north"))
+	m.w.Check(err)
+	pid, err := configs[0].PID()
+	m.w.Check(err)
+	m.w.Check(syscall.Kill(pid, syscall.SIGKILL))
+	m.w.Check(p.Cmd.Process.Signal(syscall.SIGCONT))
+	p.WaitForExit(3)
+	harness.WantText(t, p.Stderr.String(), "Cannot reach a quorum to commit moves: south and isle.")
 }
 
 func TestKilledScriptLeavesAnOrdinaryCluster(t *testing.T) {
