@@ -141,6 +141,18 @@ func TestDifferentAdoptedVersionsAreShown(t *testing.T) {
 	s := summaryOf(t, slowSouth+"  - {at: day 3, amend: truce, set: {line: ridge}, by: north}\n", nil,
 		"south.replies_in=1d,60h", "window=9d")
 	wantParts(t, textOf(t, s.Answer()), "ADOPTED as v1", "ADOPTED as v2")
+
+	s = summaryOf(t, slowSouth+"  - {at: day 3, amend: truce, set: {line: ridge}, by: north}\n", nil,
+		"south.replies_in=1d..60h", "window=9d")
+	wantParts(t, textOf(t, s.Answer()), "ADOPTED as v1", "ADOPTED as v2")
+}
+
+func TestARangeInWholeDaysSaysSo(t *testing.T) {
+	const note = "was tried only in steps of"
+	wantParts(t, textOf(t, summaryOf(t, slowSouth, nil, "window=24h..120h").Answer()), "24h..120h "+note+" 1d.")
+	if got := textOf(t, summaryOf(t, slowSouth, nil, "window=25h..120h").Answer()); strings.Contains(got, note) {
+		t.Errorf("this range has every minute, but: %s", got)
+	}
 }
 
 func TestAPlanThatOutlastsTheRunNamesTheHorizon(t *testing.T) {

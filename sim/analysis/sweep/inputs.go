@@ -39,7 +39,7 @@ type input struct {
 	perRun float64                               // for random faults: how many a run has on average
 	faults func(x uint64) []faultfile.Fault      // for random faults: those of value number x; otherwise nil
 
-	skippedTargets string // for random faults: a sentence about the nodes or links that they never hit, or ""
+	untried string // a sentence about values, nodes or links that no run has, although the input seems to cover them; or ""
 
 	labels  []string           // names of the classes in which values are counted, at most maxClasses; none for the seed
 	classOf func(x uint64) int // returns the class of value number x, as an index of labels; 0 for the seed
@@ -254,6 +254,9 @@ func (in *input) readValues(s *scenarios.Scenario, t *terms.Term, values string,
 		}
 		step := stepOf(t, low, high)
 		in.count = uint64((high-low)/step) + 1
+		if t.Kind == terms.KindDuration && step > int64(terms.Minute) && low < high {
+			in.untried = fmt.Sprintf("The range %s was tried only in steps of %s.", values, terms.Duration(step))
+		}
 		value = func(x uint64) terms.Value {
 			if t.Kind == terms.KindDuration {
 				return terms.Span(terms.Duration(low + int64(x)*step))

@@ -46,7 +46,7 @@ func (w *Sweep) layout() layout {
 type ending struct {
 	outcome       terms.Outcome
 	vetoedBy      string // names
-	version       int    // the adopted version, if each case has a row; otherwise 0
+	version       int    // the adopted version, if the table lists outcomes; otherwise 0
 	notInForce    bool
 	withoutFaults terms.Outcome
 	change        account.Change
@@ -77,7 +77,7 @@ func (m *Sum) endingOf(r *Result, plan string) ending {
 	if isStopped && listsOutcomes {
 		e.vetoedBy = m.sweep.vetoedBy(p)
 	}
-	if p.Outcome == terms.Adopted && listsOutcomes && m.layout.axis == nil {
+	if p.Outcome == terms.Adopted && listsOutcomes {
 		e.version = p.Version
 	}
 	return e
