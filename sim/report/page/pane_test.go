@@ -102,8 +102,10 @@ script:
   - {at: day 4, veto: truce, by: isle}
   - {at: day 5, consent: truce, by: [north, dune, isle, hill]}`,
 		"Hill's earlier veto no longer stands.": "  - {at: day 3, lift: truce, by: hill}",
-		"Hill vetoed.":                          "  - {at: day 3, withdraw: truce, by: north}",
-		"truce: rejected. Vetoed by Hill":       "  - {at: day 9, propose: pause, by: south}",
+		"Hill's earlier veto no longer": `  - {at: day 3, consent: truce, if: {consented: south}, by: hill}
+  - {at: day 4, consent: truce, by: [south, dune, isle]}`,
+		"Hill vetoed.":                    "  - {at: day 3, withdraw: truce, by: north}",
+		"truce: rejected. Vetoed by Hill": "  - {at: day 9, propose: pause, by: south}",
 	} {
 		p := browser.Open(t, savePage(t, "", playUntraced(t, talks+steps)), 1366, 768, false)
 		mustShow(t, p, ".run-head .outcome", want)
