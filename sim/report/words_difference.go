@@ -32,8 +32,8 @@ func (w Words) firstEffect(subject string, p *account.Plan) string {
 	}
 	t := contraster{w, contrast.Of(other, this, p.View.ID)}
 	r := t.delayedRow(p)
-	if isDecidedElsewhere(p, r) {
-		return subject + w.changedRequirement(p)
+	if p.Through != "" {
+		return subject + w.changedThrough(p)
 	}
 	if r == nil {
 		return subject + " " + t.firstDifference(p) + t.redirection(p)
@@ -46,14 +46,9 @@ func (w Words) firstEffect(subject string, p *account.Plan) string {
 	return subject + " " + t.changeOfMoves(r) + t.redirection(p)
 }
 
-// isDecidedElsewhere reports whether a plan that p requires explains more than the delayed row, which can be nil.
-func isDecidedElsewhere(p *account.Plan, delayed *contrast.Row) bool {
-	return p.Through != "" && (delayed == nil || !delayed.ChangesResult())
-}
-
-// changedRequirement continues the name of the faults, if they have decided a plan through another one.
-func (w Words) changedRequirement(p *account.Plan) string {
-	return " changed the outcome of " + w.Plan(p.Through) + ", on which this plan depends"
+// changedThrough continues the name of the faults, if they have decided a plan through another one.
+func (w Words) changedThrough(p *account.Plan) string {
+	return " changed the outcome of " + w.Plan(p.Through) + ", and thereby of this plan"
 }
 
 // redirection continues the first difference if another fault hits another leader. That alone can change the outcome.

@@ -66,7 +66,22 @@ script:
   - {when: {recorded: veto}, after: 1d, amend: truce, set: {buffer: 10 km}, by: north}
   - {at: day 4, consent: truce, by: [south, west]}
 `), report.Options{Width: 300})
-	if strings.Count(got, "changed the outcome of truce, on which this plan depends") != 2 {
+	if strings.Count(got, "changed the outcome of truce, and thereby of this plan") != 2 {
 		t.Errorf("the cause, or the last line, does not name the required plan:\n%s", got)
+	}
+}
+
+func TestACauseInASuccessorBlamesNoHarmlessDelay(t *testing.T) {
+	got := text(t, playOnMachines(t, `format: 2
+capitals: {upland: {policy: {replies_in: 2h}}, coast: {}, delta: {policy: {red_lines: [{curfew: none}]}}}
+horizon: 7d
+script:
+  - {propose: night, terms: {curfew: early}, lasts: 3d, by: coast}
+  - {at: 3h, propose: week, terms: {curfew: none}, replaces: night, lasts: 9d, by: coast}
+  - {at: 4h, partition: [[upland], [coast], [delta]], for: 6d}
+  - {at: 6h, amend: week, set: {curfew: late}, by: coast}
+`), report.Options{Width: 300})
+	if strings.Count(got, "changed the outcome of week, and thereby of this plan") != 2 {
+		t.Errorf("the cause, or the last line, does not name the successor:\n%s", got)
 	}
 }

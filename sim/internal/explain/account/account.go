@@ -203,7 +203,7 @@ type Plan struct {
 	Faultless  *terms.PlanView // the plan at the end of the same run without faults; nil if that is not known
 	Shifts     []Shift         // the answers that count for other versions there
 	Change     Change          // set if a fault has decided
-	Through    string          // a plan that it waits for, if a fault has decided its fate only by deciding that plan's
+	Through    string          // a plan that it requires or that replaces it, if a fault has decided only through that plan
 
 	// These are set if a fault has decided, and replays can single it out.
 	Culprits         []*Failure      // without their steps, the plan has another fate

@@ -81,7 +81,7 @@ func (b *Book) addDeciding(p *Plan, final *terms.PlanView) {
 		}
 	}
 	if p.Deciding == nil && len(c.without) > 0 {
-		p.Through = changedRequirement(r.report, c.without[0], final.ID)
+		p.Through = changedRelative(r.report, c.without[0], final.ID)
 	}
 	// Of one step that strikes several capitals, name those that matter.
 	through := FailuresOf(p.Deciding)
@@ -93,23 +93,37 @@ func (b *Book) addDeciding(p *Plan, final *terms.PlanView) {
 	})
 }
 
-// changedRequirement returns the plan whose other fate explains why an agreement starts in only one of two runs, or "".
-func changedRequirement(this, other *sim.Report, plan string) string {
+// changedRelative returns the plan whose other fate explains why an agreement starts, or is replaced, in only one
+// of two runs. It returns "" if there is none.
+func changedRelative(this, other *sim.Report, plan string) string {
 	with, without := planIn(this, plan), planIn(other, plan)
-	bothAdopt := with.Agreement != nil && without != nil && without.Agreement != nil
-	if !bothAdopt || HasHeld(with) == HasHeld(without) {
+	if with.Agreement == nil || without == nil || without.Agreement == nil {
 		return ""
 	}
-	unmet := slices.Concat(with.Agreement.WaitsFor, without.Agreement.WaitsFor)
-	for i := 0; i < len(unmet); i++ {
-		c := unmet[i]
-		a, b := planIn(this, c.Plan), planIn(other, c.Plan)
+	var relatives []string
+	if HasHeld(with) != HasHeld(without) {
+		relatives = plansIn(slices.Concat(with.Agreement.WaitsFor, without.Agreement.WaitsFor))
+	} else if Successor(with.Agreement) != Successor(without.Agreement) {
+		relatives = []string{Successor(with.Agreement), Successor(without.Agreement)}
+	}
+	for _, id := range relatives {
+		a, b := planIn(this, id), planIn(other, id)
 		if a != nil && b != nil && Compare(a, b) != Unchanged {
-			return c.Plan
+			return id
 		}
-		unmet = slices.Concat(unmet, c.All, c.Any)
 	}
 	return ""
+}
+
+// plansIn returns the plans whose states some conditions test.
+func plansIn(conditions []terms.Condition) (ids []string) {
+	for _, c := range conditions {
+		if c.Plan != "" {
+			ids = append(ids, c.Plan)
+		}
+		ids = slices.Concat(ids, plansIn(c.All), plansIn(c.Any))
+	}
+	return ids
 }
 
 // strikesOnTheWay reports whether the step of a failure hindered a move that was made before it. Any node
