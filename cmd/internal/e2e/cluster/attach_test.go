@@ -13,8 +13,8 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
-	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/advice"
+	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/check"
 )
