@@ -43,8 +43,8 @@ Each --vary takes an input and a range (A..B) or a list of values (A,B):
 A capital's inputs need a policy in the file; they don't move scripted votes.
 You can replace the capital with a group, or omit it, as in
 replies_in=6h..3d. Each capital with that setting then gets its own value.
-The same goes for the plan, as in window=1d,2d,5d. A range of windows has only
-whole days if both its ends are whole days, and otherwise every minute.
+The same goes for the plan, as in window=1d,2d,5d. A range of windows has
+only whole days if both its ends are whole days, and otherwise every minute.
 
 Without --vary, only the seed varies. With --vary, every run has the file's
 seed, and so the same elections and random times, unless you add --vary seed.
