@@ -82,7 +82,8 @@ func TestAForkedCapitalIsRepaired(t *testing.T) {
 	}
 	t.Cleanup(func() { closeHost(t, repaired) })
 	say(t, client(t, configs[2]), "after")
-	if _, err := repaired.Node().Read(ctx, node.Linearizable, func(*terms.State) {}); err != nil {
+	last, err := repaired.Node().Read(ctx, node.Linearizable, func(*terms.State) {})
+	if err != nil {
 		t.Fatal(err)
 	}
 	var texts []string
@@ -98,8 +99,14 @@ func TestAForkedCapitalIsRepaired(t *testing.T) {
 		t.Errorf("the files with moscow's old record are %q (error %v), want one", aside, err)
 	}
 
+	// The read may have fetched the record into memory. It is on disk only once Raft has delivered it.
+	for repaired.Node().Stats().AppliedIndex < last {
+		if !host.Pause(ctx, 20*time.Millisecond) {
+			t.Fatal("Raft has not delivered the record to moscow")
+		}
+	}
+
 	// A node stores its applied index every few seconds, so after a kill that index can be any earlier one.
-	last := repaired.Node().Stats().AppliedIndex
 	closeHost(t, repaired)
 	for applied := range last + 1 {
 		storeAppliedIndex(t, moscow, applied)

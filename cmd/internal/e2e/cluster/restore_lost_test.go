@@ -1,13 +1,16 @@
 package cluster
 
 import (
+	"encoding/json"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
+	"github.com/parley-sim/parley/node/host"
 )
 
 // pasteAll runs the commands in an output, each of which must succeed.
@@ -124,6 +127,14 @@ func TestADroppedMoveIsReported(t *testing.T) {
 	})
 	m.Eventually(0, "status", notice, aside[0])
 	m.Want(0, "status --json", notice)
+	harness.WaitUntil(t, "ash has the record on disk, and not only a fetched copy in memory", func() bool {
+		var status host.ConferenceStatus
+		answer := harness.RunInProcess(t, "status", "--json", "--data", m.Folder) // the notice goes to standard error
+		w.Check(json.Unmarshal([]byte(answer.Out), &status))
+		nodes := status.Capitals
+		lags := func(x host.Machine) bool { return x.AppliedIndex == 0 || x.AppliedIndex != nodes[0].AppliedIndex }
+		return !slices.ContainsFunc(nodes, lags)
+	})
 	m.Want(0, "crash ash")
 	m.Want(0, "status", notice, aside[0])
 	inOwnProcess(m, 0, "restart", "ash")
