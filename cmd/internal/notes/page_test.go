@@ -1,6 +1,7 @@
 package notes
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -20,5 +21,32 @@ func TestAQueuedMoveIsLostOnlyUntilItIsRecorded(t *testing.T) {
 				t.Errorf("queued %t, %d entries: got %+v, want one note with Waits %t", isQueued, length, shown, wantsWait)
 			}
 		}
+	}
+}
+
+func TestOnlyTheSameMoveEndsTheWaitOfOneQueuedMove(t *testing.T) {
+	say := func(text string) terms.Move { return terms.Move{Capital: "a", Verb: terms.VerbSay, Text: text} }
+	vote := func(version int) terms.Move {
+		return terms.Move{Capital: "a", Verb: terms.VerbConsent, Plan: "dam", Version: version}
+	}
+	drop := func(term string) terms.Move {
+		return terms.Move{Capital: "a", Verb: terms.VerbAmend, Plan: "dam", Drop: []string{term}}
+	}
+	queued := []terms.Move{say("no"), say("yes"), say("yes"), vote(1), drop("buffer")}
+	folder := t.TempDir()
+	for _, m := range queued {
+		if err := Add(folder, &Note{Length: 1, Move: &m, Queued: true}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	record := []terms.Entry{
+		{Move: terms.Move{Verb: terms.VerbCharter}}, {Move: say("yes")}, {Move: vote(2)}, {Move: drop("trucks")},
+	}
+	var waits []bool
+	for _, n := range ForPage(folder)(record) {
+		waits = append(waits, n.Waits)
+	}
+	if want := []bool{false, true, false, false, false}; !slices.Equal(waits, want) {
+		t.Errorf("got waits %v, want %v", waits, want)
 	}
 }
