@@ -58,7 +58,7 @@ func (t *target) refusal() error {
 	return &console.Failure{Status: status, Text: strings.Join(lines, "\n")}
 }
 
-// startOver returns the command that replaces the cluster with a new one for the file.
+// startOver returns the command that replaces the cluster with a new one for the file, and the flags that must go then.
 func (t *target) startOver() string {
 	file := t.source.File
 	if !inputs.CanReadAgain(file) {
@@ -66,7 +66,11 @@ func (t *target) startOver() string {
 	} else if _, err := os.Stat(file); err != nil {
 		file = t.source.ID // a built-in scenario
 	}
-	return advice.CommandOn("up", file, append([]string{"--fresh", "--detach"}, t.Flags()...)...)
+	command := advice.CommandOn("up", file, append([]string{"--fresh", "--detach"}, t.Flags()...)...)
+	if t.source.Vote != nil {
+		return command + " and leave out --rule, --veto and --window, because the new cluster has the file's own vote"
+	}
+	return command
 }
 
 // checkCluster checks that the cluster takes scripts and has no faults, and reads its record.

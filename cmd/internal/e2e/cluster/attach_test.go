@@ -42,10 +42,7 @@ func TestScriptRefusalsChangeNothing(t *testing.T) {
 	}
 
 	refusal := m.run(proposal, "--rule", "majority").Stderr
-	harness.WantText(t, refusal, "With {rule: majority}, a plan needs 2 of 3", "Remove or change --rule")
-	if strings.Contains(refusal, "--fresh") {
-		t.Errorf("a new cluster would have the file's rule too: %s", refusal)
-	}
+	harness.WantText(t, refusal, "With {rule: majority}, a plan needs 2 of 3", "Change the file or the flags")
 
 	before := m.recordAndClocks()
 	simulation := harness.ParleyCommand(t, ".", "run", m.file(proposal))
@@ -138,6 +135,19 @@ func TestDisturbedScriptStops(t *testing.T) {
 			m.Want(0, "plan truce --local --at north", "1 of the 3")
 		})
 	}
+}
+
+func TestAdviceToStartOverWorksWithFlagsForTheVote(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	m := upForScripts(t)
+	m.Want(0, "propose truce --set buffer=wide --as all")
+	const script = "procedure: {rule: majority}\nscript: [{propose: truce, by: [north, south]}]"
+	refusal := m.run(script, "--rule", "unanimous", "--window", "5d").Stderr
+	harness.WantText(t, refusal, "already has the plan truce", "--fresh", "leave out --rule, --veto and --window")
+
+	m.w.Up("talks", m.file(script), "--fresh")
+	m.wantRun(0, script, "ADOPTED")
 }
 
 // The followers of a leader that has just died still name it, and so do not seem to be cut off.
