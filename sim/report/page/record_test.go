@@ -112,7 +112,9 @@ script:
 		{"at=2", "London does not vote Kyiv no vote recorded yet Moscow no vote recorded yet"},
 		{"at=4", "Kyiv no vote recorded yet ! Moscow vote pending"},
 	} {
-		browser.Eval[int](p, `location.hash = "`+c.at+`"; dispatchEvent(new HashChangeEvent("hashchange")); 0`)
+		// Only the event has the moment, as when the player has overwritten the address before the event arrives.
+		newURL := `new URL("#` + c.at + `", location).href`
+		browser.Eval[int](p, `dispatchEvent(new HashChangeEvent("hashchange", {newURL: `+newURL+`})); 0`)
 		if top := browser.Eval[string](p, topOf); !strings.Contains(top, c.want) {
 			t.Errorf("at %q, the page has %q, want %q in it", c.at, top, c.want)
 		}

@@ -3,9 +3,12 @@
 const LONGEST = 40_000; // characters: more than package stage opens, and less than its server reads
 const RETRY = 500; // ms
 
-/** addressInPage returns what follows #stage=, or null if the page's address is not that of the stage. */
-export function addressInPage() {
-  const found = /^#stage(?:=(.*)|\.*)$/.exec(location.hash);
+/**
+ * addressIn returns what follows #stage=, or null if the fragment is not that of the stage.
+ * @param {string} fragment
+ */
+export function addressIn(fragment) {
+  const found = /^#stage(?:=(.*)|\.*)$/.exec(fragment);
   return found && (found[1] ?? "").slice(0, LONGEST);
 }
 

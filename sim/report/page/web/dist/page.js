@@ -70,6 +70,11 @@
     return words.slice(0, -1).join(", ") + " and " + words[words.length - 1];
   }
 
+  // sim/internal/web/fragment.js
+  function onFragment(follow) {
+    window.addEventListener("hashchange", (e) => follow(new URL(e.newURL).hash));
+  }
+
   // sim/internal/web/marks.js
   function kindOf(step) {
     if (step.decided) return step.decided === "adopted" ? "adopted" : "failed";
@@ -8310,7 +8315,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     presence.show();
   }
   view.open(location.hash.slice(1) || film.at || "");
-  window.addEventListener("hashchange", () => view.open(location.hash.slice(1)));
+  onFragment((fragment) => view.open(fragment.slice(1)));
   document.addEventListener("keydown", (e) => {
     if (e.target.closest(".panel")) return;
     const hasModifier = e.ctrlKey || e.metaKey || e.altKey;
