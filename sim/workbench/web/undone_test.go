@@ -17,7 +17,15 @@ func TestAnUndoneChangeLeavesTheRunUpToDate(t *testing.T) {
 	for name, change := range changes {
 		t.Run(name, func(t *testing.T) {
 			p, _ := openRun(t, pact(t))
-			browser.Eval[int](p, `(async ({editor, whatIf}) => {`+change+`; editor.undo(); return 0})(parley.workbench)`)
+			changeAndUndo := `(async ({editor, whatIf}) => {
+				` + change + `;
+				const {isShown} = whatIf;
+				editor.undo();
+				return isShown;
+			})(parley.workbench)`
+			if browser.Eval[bool](p, changeAndUndo) {
+				t.Error("before the Undo, the old run counts as the run of the changed text")
+			}
 			p.Await(isSettled)
 			if got := browser.Eval[string](p, state); got != "false null" {
 				t.Errorf("aria-busy and the error are %q, want a run that is not busy and has no error", got)
