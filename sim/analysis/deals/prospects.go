@@ -89,19 +89,61 @@ func Prospects(ctx context.Context, s *scenarios.Scenario, o Options) ([]Prospec
 }
 
 // Overview returns the part of the report that gives the briefing's answer: whether a text can pass
-// and what must give way, for rival plans together. Then it says which values the red lines and
+// and what must give way, for rival plans together. For a script with several plans, it says how they end,
+// and what each failed plan would need. Then it says which values the red lines and
 // needs allow. Both z and r can be nil. If ctx ends, it returns the error of ctx.
 func Overview(ctx context.Context, s *scenarios.Scenario, o Options, z *Zone, r *Result) (all []chart.Section, err error) {
 	_, procedure, _ := choosePlan(s, o)
 	if procedure == nil {
 		return Answer(z, r), nil
 	}
-	summaries, err := summariesOf(ctx, s, o, procedure.Name)
+	all, givesWay, err := answerSections(ctx, s, o, procedure.Name)
 	if err != nil {
 		return nil, err
 	}
+	if z != nil && (z.Possible || !givesWay && feasible.TooNarrow(s) == nil) {
+		all = append(all, chart.Section{Heading: "Within all red lines and needs", Blocks: z.withSheets(r)})
+	}
+	return all, nil
+}
+
+// answerSections returns the briefing's answers for the plans that the options name, and whether they say what
+// must give way. Without such plans, the search starts from an empty text under a procedure.
+func answerSections(ctx context.Context, s *scenarios.Scenario, o Options, procedure string) ([]chart.Section, bool, error) {
+	if !slices.ContainsFunc(s.Plans, func(p scenarios.Plan) bool {
+		return o.Plan != "" || o.Procedure == "" || p.Draft.Procedure == o.Procedure
+	}) {
+		s = new(*s)
+		s.Plans, s.Script = []scenarios.Plan{{ID: "empty",
+			Draft: terms.Draft{Title: "A deal with no terms", Procedure: procedure}}}, nil
+	}
+	talks, err := briefing.Play(ctx, s)
+	if err != nil {
+		return nil, false, err
+	}
+	if o.Plan != "" {
+		if len(s.Plan(o.Plan).Draft.Terms) == 0 && talks.Prospect(o.Plan, nil).Limits == 0 {
+			return nil, false, nil
+		}
+		all, givesWay := summarySections(talks.Summary(o.Plan))
+		return all, givesWay, nil
+	}
+	review, err := talks.Review(ctx, o.Procedure)
+	if err != nil {
+		return nil, false, err
+	}
+	if review != nil {
+		section, err := reviewSection(ctx, s, review)
+		return []chart.Section{section}, review.GivesWay, err
+	}
+	summaries, err := talks.Summaries(ctx, o.Procedure)
+	all, givesWay := summarySections(summaries...)
+	return all, givesWay, err
+}
+
+// summarySections returns the section of some summaries, if they say anything, and whether one says what must give way.
+func summarySections(summaries ...briefing.Summary) (all []chart.Section, givesWay bool) {
 	var blocks []chart.Block
-	givesWay := false
 	for _, summary := range summaries {
 		if len(summaries) > 1 {
 			blocks = append(blocks, chart.Para{Look: chart.Bold, Text: summary.About + ":"})
@@ -118,30 +160,5 @@ func Overview(ctx context.Context, s *scenarios.Scenario, o Options, z *Zone, r 
 	if blocks != nil {
 		all = append(all, chart.Section{Heading: "Is there a deal?", Blocks: blocks})
 	}
-	if z != nil && (z.Possible || !givesWay && feasible.TooNarrow(s) == nil) {
-		all = append(all, chart.Section{Heading: "Within all red lines and needs", Blocks: z.withSheets(r)})
-	}
-	return all, nil
-}
-
-// summariesOf returns the briefing's answers for the plans that the options name. Without such
-// plans, the search starts from an empty text under a procedure.
-func summariesOf(ctx context.Context, s *scenarios.Scenario, o Options, procedure string) ([]briefing.Summary, error) {
-	if !slices.ContainsFunc(s.Plans, func(p scenarios.Plan) bool {
-		return o.Plan != "" || o.Procedure == "" || p.Draft.Procedure == o.Procedure
-	}) {
-		s = new(*s)
-		s.Plans, s.Script = []scenarios.Plan{{ID: "empty",
-			Draft: terms.Draft{Title: "A deal with no terms", Procedure: procedure}}}, nil
-	}
-	talks, err := briefing.Play(ctx, s)
-	switch {
-	case err != nil:
-		return nil, err
-	case o.Plan == "":
-		return talks.Summaries(ctx, o.Procedure)
-	case len(s.Plan(o.Plan).Draft.Terms) == 0 && talks.Prospect(o.Plan, nil).Limits == 0:
-		return nil, nil
-	}
-	return []briefing.Summary{talks.Summary(o.Plan)}, nil
+	return all, givesWay
 }

@@ -16,9 +16,13 @@ type Answer struct {
 	Tables   []Table  `json:"tables,omitempty"`
 	Offers   []Offer  `json:"offers,omitempty"`
 
-	look text.Look // of the headline, in a terminal
-	gist gist
+	look    text.Look // of the headline, in a terminal
+	gist    gist
+	inShort []string // the sentences of the lead without which the headline does not tell the answer
 }
+
+// short returns the answer in as few sentences as tell it.
+func (a *Answer) short() string { return strings.Join(append([]string{a.Headline}, a.inShort...), " ") }
 
 // gist has the facts on which a headline rests. Two rounds have the same answer if these are equal,
 // whatever its words are.

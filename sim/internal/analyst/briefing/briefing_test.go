@@ -68,7 +68,7 @@ func TestCases(t *testing.T) {
 		"briefing-hides-violation":   {"# In force, with a confirmed violation.", "“offensive on the city”"},
 		"condition-is-no-answer":     {"# “The truce” has lapsed.", "Isle consented on day 1, if South consents."},
 		"deal-that-never-starts":     {"cannot enter into force", "!They have a deal"},
-		"late-steps-not-in-head":     {"as of 31 December 2025", "# “The agreement” is in force, with a late obligation."},
+		"late-steps-not-in-head":     {"as of 31 December 2025", "“The agreement” has a late obligation."},
 		"moved-by-consent-of-one":    {"first 25 September 2025, 02:00; moved by consent of North and South"},
 		"not-needed-and-blamed":      {"# “The truce” has lapsed.", "No vote from Washington has been recorded.", "The vote closed with no vote recorded from"},
 		"notice-is-quit":             {"South gave notice, bound until day 182.", "!no longer bound"},

@@ -74,9 +74,7 @@ func (q *question) answer(found *feasible.Prospect) {
 	q.noteDeadlock(p)
 	q.say(q.unreadWarning())
 	for _, d := range q.drafts {
-		if links := feasible.BrokenLinks(q.s, d.text); d.agreement() != nil && links != nil {
-			q.say("A run adopts " + q.named(d) + ", but it breaks a constraint: " + q.link(links[0]))
-		}
+		q.say(q.brokenConstraint(d))
 	}
 }
 

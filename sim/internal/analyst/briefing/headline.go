@@ -9,22 +9,24 @@ import (
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
-// A headline names no party. Of several plans, it names only one that the record shows as adopted.
+// A headline names no party. Of several plans, it names only one that is alone in force.
 
 // overall returns the answer of page 1. If that says what could pass, it also returns the family.
 func (t *Talks) overall() (Answer, *family) {
-	papers := filter(t.papers, func(p *paper) bool { return p.from == nil && (!p.plan.Working || p.holder != "") })
+	var a Answer
+	var main *family
 	all, signed := t.families(), filter(t.papers, t.isSigned)
 	if signed == nil && len(all) == 1 && t.isOpen(all[0]) && !t.isVotedOn(all[0]) {
-		return t.couldPass(all[0]), all[0]
+		a, main = t.couldPass(all[0]), all[0]
 	}
-	a := Answer{gist: gist{outcomes: map[string]string{}}}
-	for _, v := range t.book.State.Plans() {
-		a.gist.outcomes[v.ID] = string(v.Outcome)
-		if v.Agreement != nil {
-			a.gist.outcomes[v.ID] = string(v.Agreement.Status)
-		}
+	if t.hasOverview() {
+		return t.afterOverview(a), main
 	}
+	if main != nil {
+		return a, main
+	}
+	a.gist.outcomes = t.outcomes()
+	papers := filter(t.papers, func(p *paper) bool { return p.from == nil && (!p.plan.Working || p.holder != "") })
 	switch {
 	case signed != nil:
 		a.Headline = t.adopted(signed)
@@ -32,15 +34,23 @@ func (t *Talks) overall() (Answer, *family) {
 		a.Headline = "Nobody has proposed anything."
 	case len(papers) == 1:
 		a.Headline = t.vote(t.current(papers[0].plan.ID))
-	case count(papers, t.wouldBeAdopted) == len(papers):
-		a.Headline = text.UpperFirst(standing.AllOf(len(papers))) + " plans would be adopted."
-	case count(papers, func(p *paper) bool { return p.agreement() != nil }) == len(papers) && t.hasHistory():
-		a.Headline = "If the parties vote as assumed, " + standing.AllOf(len(papers)) + " plans would be adopted."
-	default:
+	default: // all but one at most are assumed positions
 		a.Headline = nonePassed(len(papers))
 		a.say(only(t.book != t.alone, onlyMadeMoves))
 	}
 	return a, nil
+}
+
+// outcomes returns the outcome of each proposed plan, or the status of its agreement.
+func (t *Talks) outcomes() map[string]string {
+	all := map[string]string{}
+	for _, v := range t.book.State.Plans() {
+		all[v.ID] = string(v.Outcome)
+		if v.Agreement != nil {
+			all[v.ID] = string(v.Agreement.Status)
+		}
+	}
+	return all
 }
 
 // isVotedOn reports whether the said answers to each draft of a family come before what could pass.
@@ -65,7 +75,7 @@ func (t *Talks) vote(p *paper) string {
 	return text.UpperFirst(t.named(p)) + " " + fate(&v, false) + "."
 }
 
-// adopted returns the headline for signed papers. It is about one only if the record sets that apart:
+// adopted returns the headline for signed papers that are rivals, or the only plan. It is about one only if the record sets that apart:
 // it alone is in force or, of those in force, has troubles.
 func (t *Talks) adopted(signed []*paper) string {
 	rank := func(p *paper) int {

@@ -45,7 +45,7 @@ func TestNoSideIsTaken(t *testing.T) {
 		"a working text beside several papers": {talksOf(apart, "unanimous", strings.Replace(twoPapers, "plans: {", "plans: {w: {working: true, terms: {guns: 50, watch: un}}, ", 1)), "| Term | Text |\n|---|---|\n| 1 Guns | 50 |\n| 2 Watch | un |"},
 		"a row on points has the whole text": {talksOf("north: {policy: {}, scores: {watch: {un: 5}, guns: {10: 1}}, walk_away: 6}, south: {policy: {}, scores: {watch: {none: 5}, guns: {10: 1}}, walk_away: 6}", "unanimous",
 			strings.NewReplacer("by: north", "by: envoy", "by: south", "by: envoy").Replace(twoPapers)), "**1 Guns: 10; 2 Watch: un**", "**1 Guns: 10; 2 Watch: none**"},
-		"two are adopted": {talksOf("north: {}, south: {}", "unanimous", twoPapers+"  - {at: 1d, consent: a, by: south}\n  - {at: 2d, consent: b, by: north}\n"), "# Both plans were adopted."},
+		"two are adopted": {talksOf("north: {}, south: {}", "unanimous", twoPapers+"  - {at: 1d, consent: a, by: south}\n  - {at: 2d, consent: b, by: north}\n"), "# Both plans are in force."},
 	} {
 		check(t, name, markdown(t, parse(t, c[0]), Options{}), c[1:]...)
 	}

@@ -55,7 +55,7 @@ func Since(ctx context.Context, old, now *scenarios.Scenario) ([]Change, error) 
 
 type comparison struct {
 	old, now   *Talks
-	then, says string // the two headlines
+	then, says string // the two answers, in short
 	changes    []Change
 }
 
@@ -63,7 +63,7 @@ func compare(old, now *Talks) *comparison {
 	c := &comparison{old: old, now: now}
 	then, _ := old.overall()
 	says, _ := now.overall()
-	c.then, c.says = then.Headline, says.Headline
+	c.then, c.says = then.short(), says.short()
 	for _, id := range now.alphabetical(each(now.s.Parties, func(p scenarios.Party) string { return p.Capital })) {
 		c.limits(id)
 		c.points(id)

@@ -62,6 +62,9 @@ func (t *Talks) forParty(roleRule string, caveat []doc.Block) []doc.Block {
 	own, answer := feasible.PartyOf(t.assumed, t.reader), t.passed()
 	if roleRule != "" {
 		answer.Headline = "Role sheet"
+	} else if t.hasOverview() {
+		answer = t.afterOverview(Answer{})
+		answer.say(only(t.saidOnly, onlyMadeMoves))
 	}
 	if own.WalkAway != nil {
 		answer.say(t.w.Do([]string{t.reader}, "walks", "walk") + " away below " + text.Points(*own.WalkAway) + ".")
@@ -95,7 +98,7 @@ func (t *Talks) forParty(roleRule string, caveat []doc.Block) []doc.Block {
 
 const onlyMadeMoves = "This counts only the moves that were made."
 
-// passed is the answer in a party's version: what the table has seen.
+// passed is the answer in a party's version: what the table has seen. An overview replaces it if there is one.
 func (t *Talks) passed() Answer {
 	var a Answer
 	if signed := filter(t.papers, t.isSigned); signed != nil {

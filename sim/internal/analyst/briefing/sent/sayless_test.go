@@ -219,6 +219,9 @@ func TestCommandsGiveTheSameCountAndPackage(t *testing.T) {
 			}
 		}
 		sections, err := deals.Overview(t.Context(), s, deals.Options{}, nil, nil)
+		if hasOverview := len(sections) > 0 && sections[0].Heading == ""; hasOverview { // its rows count no concessions
+			sections, err = deals.Overview(t.Context(), s, deals.Options{Plan: s.Plans[0].ID}, nil, nil)
+		}
 		words := ""
 		for _, section := range sections {
 			for _, b := range section.Blocks {

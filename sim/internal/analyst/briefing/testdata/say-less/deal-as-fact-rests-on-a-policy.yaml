@@ -1,4 +1,4 @@
-# want: # If the parties vote as assumed, both plans would be adopted.
+# want: # Both plans would be in force.
 # want: Based on the moves actually made, it has lapsed.
 # want: !They have a deal
 scenario: s

@@ -1,4 +1,4 @@
-# want: # Neither plan has passed.
+# want: # Neither plan is in force.
 scenario: s
 capitals: {aldria: , borun: }
 terms: {line: {choice: [ridge, river], title: Line}}

@@ -1,4 +1,4 @@
-# want: # They have a deal: “second”.
+# want: # 1 of 2 plans is in force: second.
 # want: “shelling”
 scenario: s
 horizon: 30d
