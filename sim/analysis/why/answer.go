@@ -40,6 +40,8 @@ type Answer struct {
 	misleading   int             // how many changes reach the goal only by keeping a move from counting
 	hiddenTrials int             // with Options.NoMachines: how many runs failed or were left out
 
+	run ended // for the overview of all plans
+
 	faultless changeList // the removal of the faults that decided an adoption, if Flips lacks it
 	leftOpen  changeList // the changes that leave the vote open, if none makes the plan fail
 

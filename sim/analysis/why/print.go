@@ -29,6 +29,7 @@ func write(w io.Writer, s *scenarios.Scenario, answers []*Answer, o report.Optio
 			if added := report.AddedSteps(s); added != "" {
 				p.Para(prose.Plain, "", "", added)
 			}
+			p.writeOverview()
 		} else {
 			p.Blank()
 			p.Blank()

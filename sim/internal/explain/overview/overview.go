@@ -101,7 +101,9 @@ func otherEndings(plans []Plan) (sentences []string) {
 	}
 	for _, g := range groupsOf(plans, labelOf) {
 		list := strings.Join(g.names, ", ")
-		if len(g.names) > MostNamed {
+		if g.label == NotYetProposed.String() { // nothing has happened to these plans
+			list = text.Count(len(g.names), "plan")
+		} else if len(g.names) > MostNamed {
 			list = g.names[0] + " and " + text.Count(len(g.names)-1, "more plan")
 		}
 		sentences = append(sentences, text.UpperFirst(g.label)+": "+list+".")
