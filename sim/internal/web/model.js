@@ -78,6 +78,7 @@ export class Run {
     this.record = [];
     this.recordTimes = [];
     this.plans = new Map(); // for each plan's id, a Track with the state after each number of moves
+    this.overviews = new Track(""); // of all plans, after each number of moves
     this.pledges = new Track([]);
     this.termRows = []; // of all tables of the terms in force
     this.terms = new Track({ rows: [], notes: [] });
@@ -118,6 +119,7 @@ export class Run {
     for (const state of all(film.plans)) {
       if (!this.plans.has(state.plan)) this.plans.set(state.plan, new Track(null));
       this.plans.get(state.plan).push(state.k, state);
+      if (state.overview) this.overviews.push(state.k, state.overview);
     }
     for (const { k, list } of all(film.pledges)) this.pledges.push(k, list);
     for (const table of all(film.terms)) {

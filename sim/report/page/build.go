@@ -82,6 +82,9 @@ func filmOf(run *Run) filmRun {
 		politics.words.HideIDs()
 	}
 	politics.book().Know(known)
+	for i := range s.Plans {
+		politics.standings.expect(s.Plans[i].ID, politics.words)
+	}
 	f.Needs = commonNeeds(s.Plans, politics.words)
 	politics.political = run.NoMachines
 	politics.hidesIndexes = run.NoMachines || r.On == string(sim.Direct)
@@ -103,7 +106,7 @@ func filmOf(run *Run) filmRun {
 	retell(f.Record, r.Record, f.Steps, politics.words)
 	f.Entries = logEntries(events, r.Record, f.Record, politics.words)
 	endings := report.Plans(run.forReport())
-	politics.end(r, endings, &f.happenings)
+	f.accounts, f.words = politics.end(r, endings, &f.happenings), politics.words
 	f.Agreements = politics.agreements()
 	f.Course = courseOf(&f, run, politics)
 	f.Ending = endingOf(run)

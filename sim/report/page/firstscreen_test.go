@@ -227,7 +227,7 @@ func TestThePictureTellsWhatTheRowsDo(t *testing.T) {
 			.map((s) => getComputedStyle(document.querySelector(s)).backgroundColor)).size)`, "^1$"},
 		{"", `getComputedStyle(document.querySelector("rect.copy")).fillOpacity`, `^0\.[12]`},
 		{"", textsOf(".move title"), `Day 7 · 00:00 · Moscow vetoes v1 \(scheduled for day 4\) → REFUSED: the vote has closed, and .* stays adopted`},
-		{"korea-1953", textsOf("h1 b"), `^The armistice: adopted\. \| A peaceful settlement: rejected\.$`},
+		{"korea-1953", textsOf("h1 .overview"), `^1 of 2 plans is in force: “The armistice”\. Rejected: “A peaceful settlement”\.`},
 		{"one-month-truce", textsOf(".timeline text"), "amendment waits"},
 		{"washington-august", textsOf(".timeline text"), "consents, too late"},
 		{"", textsOf(".plan-state"), "…adopted, not in force"},

@@ -129,7 +129,7 @@ script: [{at: day 1, propose: truce, by: host}]`
 	}
 }
 
-func TestTheHeadlineHasALineForEachPlan(t *testing.T) {
+func TestTheHeadlineHasTheOverviewAndOnePlan(t *testing.T) {
 	const file = `format: 2
 capitals: [north, south]
 procedure: {rule: unanimous, window: 2d}
@@ -143,10 +143,11 @@ script:
   - {at: day 2, consent: a, by: south}
   - {at: day 2, object: b, by: south}`
 	p := browser.Open(t, savePage(t, "", play(t, "plans.yaml", []byte(file))), 1280, 800, false)
-	for chosen, third := range map[string]string{"a": "C", "d": "D"} {
-		browser.Eval[int](p, `document.querySelector('.plan-name[data-plan="`+chosen+`"]').click(); 0`)
-		want := `^A: adopted\. Both consented\.\nB: rejected\. .*South objected.*\n` + third + `: lapsed\. .*South.*\n` +
-			`2 more plans: 2 lapsed\.$`
+	for _, c := range []struct{ chosen, line string }{{"", `B: rejected\. .*South objected.*`}, {"a", `A: adopted\. Both consented\.`},
+		{"d", `D: lapsed\. .*South.*`}} {
+		chosen := c.chosen
+		browser.Eval[int](p, `document.querySelector('.plan-name[data-plan="`+chosen+`"]')?.click(); 0`)
+		want := `^1 of 5 plans is in force: “A”\. Rejected: “B”\. Lapsed: “C”, “D”, “E”\.\n` + c.line + `$`
 		if got := strings.TrimSpace(browser.Eval[string](p, textOf("h1"))); !regexp.MustCompile(want).MatchString(got) {
 			t.Errorf("with %s chosen, the headline is %q, want %q", chosen, got, want)
 		}

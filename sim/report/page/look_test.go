@@ -310,8 +310,8 @@ func TestSideBySide(t *testing.T) {
 	b := play(t, "base.yaml", []byte(strings.Replace(base, "veto: truce, by: moscow, citing: [force], saying", "consent: truce, by: moscow, saying", 1)))
 	a.Label, b.Label = "before", "after"
 	p := browser.Open(t, savePage(t, "", a, b), wide, 900, false)
-	if got := browser.Eval[string](p, textOf(".difference")); !strings.Contains(got, "The runs first differ at move 3: before") {
-		t.Errorf("the text about the difference is %q, want move 3 in it", got)
+	if got := browser.Eval[string](p, textOf(".difference")); !strings.Contains(got, "is recorded in before, and") {
+		t.Errorf("the text about the difference is %q, want both moves in it", got)
 	}
 	if n := browser.Eval[int](p, `document.querySelectorAll(".record tr.first").length`); n != 2 {
 		t.Errorf("%d rows are marked as the first difference, want 2", n)

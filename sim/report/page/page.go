@@ -7,7 +7,7 @@
 //	...
 //	err = page.Write(w, "at=7", &page.Run{Run: runs[0]})
 //
-// Two runs are shown side by side, with their first difference.
+// Two runs are shown side by side, below the plans that end differently and the point where the runs part.
 //
 // Package workbench describes the plans after each move, and the script in the page only draws
 // them. The script has most of its parts in common with the page of the workbench. The texts of a
@@ -20,13 +20,11 @@
 package page
 
 import (
-	"cmp"
 	_ "embed"
 	"fmt"
 	"io"
 	"slices"
 
-	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/internal/analyst/tabled"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/htmlfile"
@@ -85,12 +83,12 @@ func Write(w io.Writer, moment string, runs ...*Run) error {
 	}
 	for _, run := range runs {
 		one := filmOf(run)
-		one.Label = labelOf(run, runs)
+		one.Label, _ = labelOf(run, runs)
 		f.Runs = append(f.Runs, one)
 	}
 	title := f.Runs[0].Title
 	if len(runs) == 2 {
-		f.Difference = differenceOf(runs[0], runs[1], f.Runs)
+		f.Difference = differenceOf(runs, f.Runs)
 		if other := f.Runs[1].Title; other != title {
 			title += " | " + other
 		}
@@ -111,88 +109,21 @@ func (f *film) write(w io.Writer, title string) error {
 }
 
 // labelOf returns a label for a run. If the page compares two runs, the label says how this run
-// differs from the other, such as "seed 7", or only "first run" or "second run".
-func labelOf(run *Run, all []*Run) string {
+// differs from the other, such as "seed 7", or only "first run" or "second run". The second result
+// is the same for a sentence: "with seed 7".
+func labelOf(run *Run, all []*Run) (label, where string) {
 	if run.Label != "" || len(all) < 2 {
-		return report.Clean(run.Label)
+		return report.Clean(run.Label), "in " + report.Clean(run.Label)
 	}
 	about := func(r *Run) []string { return []string{r.Scenario.ID, fmt.Sprintf("seed %d", r.Seed), "on " + r.On} }
+	prepositions := []string{"in ", "with ", ""}
 	for i, x := range about(all[0]) {
 		if x != about(all[1])[i] {
-			return about(run)[i]
+			return about(run)[i], prepositions[i] + about(run)[i]
 		}
 	}
 	if run == all[0] {
-		return "first run"
+		return "first run", "in the first run"
 	}
-	return "second run"
-}
-
-// difference is the first difference between two runs.
-type difference struct {
-	Same bool   `json:"same"` // the moves of the capitals do not differ
-	Text string `json:"text"` // the result of the comparison, in words
-	// Moves has the number of the first move that differs, from 1, in the first and in the second
-	// run. It is 0 if the run has no such move.
-	Moves [2]int `json:"moves"`
-}
-
-// capitalMove is a move of a capital.
-type capitalMove struct {
-	*terms.Entry
-	number int    // the number of the move in the record, from 1; 0 if the run has no more moves
-	text   string // the move in words
-}
-
-// differenceOf compares the moves of the capitals in two runs. It reports moves at different times
-// only if there is no other difference.
-func differenceOf(a, b *Run, films []filmRun) *difference {
-	if a.Report == nil || b.Report == nil {
-		return &difference{Text: "The runs cannot be compared because one ended in a technical failure."}
-	}
-	first, second := capitalMoves(a, &films[0]), capitalMoves(b, &films[1])
-	missing := []capitalMove{{&terms.Entry{}, 0, "no more moves"}}
-	first = append(first, slices.Repeat(missing, max(0, len(second)-len(first)))...)
-	second = append(second, slices.Repeat(missing, max(0, len(first)-len(second)))...)
-	found := &difference{Same: true, Text: "Both runs have the same record: the same moves, at the same times, with the same results."}
-	for i, x := range first {
-		y := second[i]
-		number, moves := cmp.Or(x.number, y.number), [2]int{x.number, y.number}
-		if !sameMove(x.Entry, y.Entry) && x.text == y.text {
-			return &difference{Moves: moves, Text: fmt.Sprintf("The runs first differ at move %d. "+
-				"Both have this move, but its content differs: %s", number, x.text)}
-		}
-		if !sameMove(x.Entry, y.Entry) {
-			return &difference{Moves: moves, Text: fmt.Sprintf("The runs first differ at move %d: %s — %s | %s — %s",
-				number, films[0].Label, x.text, films[1].Label, y.text)}
-		}
-		if found.Same && x.Move.Time != y.Move.Time {
-			when := func(at terms.Instant) string {
-				return terms.Zone(films[0].Zone).Time(at).Format("2 January 2006, 15:04:05")
-			}
-			found = &difference{Moves: moves, Text: fmt.Sprintf("Both runs have the same moves in the same order, but at different times. "+
-				"The times first differ at move %d: %s — %s | %s — %s", number, films[0].Label, when(x.Move.Time), films[1].Label,
-				when(y.Move.Time))}
-		}
-	}
-	return found
-}
-
-// capitalMoves returns the moves that the capitals themselves made. It leaves out what machines
-// record: the founding of the conference, restores of the record, and deadlines that passed.
-func capitalMoves(run *Run, film *filmRun) (all []capitalMove) {
-	for i := range run.Report.Record {
-		if v := run.Report.Record[i].Move.Verb; !v.HasNoCapital() && v != terms.VerbClock {
-			all = append(all, capitalMove{&run.Report.Record[i], i + 1, report.Clean(film.Record[i].Text)})
-		}
-	}
-	return all
-}
-
-// sameMove reports whether two entries have the same move with the same result. The times of the
-// moves can differ.
-func sameMove(a, b *terms.Entry) bool {
-	x, y := a.Move, b.Move
-	x.Conference, y.Conference = "", "" // two scenarios can have the same moves
-	return x.Digest() == y.Digest() && a.Result.Code == b.Result.Code
+	return "second run", "in the second run"
 }

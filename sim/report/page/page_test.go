@@ -190,18 +190,18 @@ func TestDifference(t *testing.T) {
 		same       bool
 	}{
 		"no change":      {text: base, same: true},
-		"another verb":   {text: strings.Replace(base, "veto: truce, by: moscow, citing: [force], saying", "consent: truce, by: moscow, saying", 1), want: "The runs first differ at move", moves: [2]int{3, 3}},
-		"one more move":  {text: base + "  - {at: 5h, say: more, by: kyiv}\n", want: "no more moves", moves: [2]int{0, 5}},
-		"another time":   {text: strings.Replace(base, "at: 4h", "at: 6h", 1), want: "at different times", moves: [2]int{4, 4}},
-		"refused move":   {text: strings.Replace(base, "rule: {unanimous: true}", "rule: {consent_of: [kyiv]}", 1), want: "The runs first differ at move", moves: [2]int{3, 3}},
-		"another window": {text: strings.Replace(base, "window: 5d", "window: 6d", 1), same: true},
+		"another verb":   {text: strings.Replace(base, "veto: truce, by: moscow, citing: [force], saying", "consent: truce, by: moscow, saying", 1), want: "is recorded in the first run, and", moves: [2]int{3, 3}},
+		"one more move":  {text: base + "  - {at: 5h, say: more, by: kyiv}\n", want: "but not in the first run", moves: [2]int{0, 5}},
+		"another time":   {text: strings.Replace(base, "at: 4h", "at: 6h", 1), want: "that happens on", moves: [2]int{4, 0}},
+		"refused move":   {text: strings.Replace(base, "rule: {unanimous: true}", "rule: {consent_of: [kyiv]}", 1), want: "the rules refuse only in the second run", moves: [2]int{3, 3}},
+		"another window": {text: strings.Replace(base, "window: 5d", "window: 6d", 1), want: "opens with the deadline", moves: [2]int{2, 2}},
 	} {
 		b := play(t, "base.yaml", []byte(c.text))
 		if name == "refused move" && b.Report.Moves.Refused != 1 {
 			t.Fatalf("%s: %d moves were refused, want 1", name, b.Report.Moves.Refused)
 		}
-		d := differenceOf(a, b, []filmRun{filmOf(a), filmOf(b)})
-		if d.Same != c.same || d.Moves != c.moves || !strings.Contains(d.Text, c.want) {
+		d := compared(a, b)
+		if d.Same != c.same || d.Moves != c.moves || !strings.Contains(d.Parting, c.want) {
 			t.Errorf("%s: got %+v, want Same %t, Moves %d and a text with %q", name, d, c.same, c.moves, c.want)
 		}
 	}

@@ -79,9 +79,9 @@ script:
 			"Moscow's consent to a and Moscow's veto of a were not recorded in time.* its vote was not recorded in time", "its consent"},
 		{"{at: 3d, veto: a, by: moscow}", "Moscow silent, counted as consent its veto was refused .* for Moscow: its veto came after .* and was refused", " fault"},
 		{"{at: 1h, crash: [london, moscow]}; {at: 1d, veto: a, by: moscow}",
-			"Undecided. The crash of .* left the nodes unable to commit.* Kyiv no vote recorded.* Moscow not counted due to a fault", "will"},
+			"a: undecided .due to a fault.. The crash of .* left the nodes unable to commit.* Kyiv no vote recorded.* Moscow not counted due to a fault", "will"},
 		{"{at: 1h, chair: london}; {at: 2h, isolate: london, for: 1h}; {at: 4h, crash: leader}; {at: 5h, crash: london}",
-			"Undecided. The crash[^.]* left the nodes unable to commit", "will"},
+			"a: undecided .due to a fault.. The crash[^.]* left the nodes unable to commit", "will"},
 	} {
 		run := play(t, "s.yaml", []byte(talks+"  - "+strings.ReplaceAll(c.script, "; ", "\n  - ")+"\n"))
 		p := browser.Open(t, savePage(t, "", run), wide, 900, false)

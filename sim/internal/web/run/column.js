@@ -22,6 +22,7 @@ import { Timeline } from "./timeline.js";
  * @property {(place: number) => void} goTo goes to a place of the player
  * @property {(words: string) => void} speak tells a screen reader
  * @property {number} first the number of the first move that differs from the other run, or 0
+ * @property {string} [differing] the first plan that ends differently in the other run
  * @property {import("./view.js").Options["ondraw"]} ondraw
  * @property {import("./view.js").Options["noticeOf"]} noticeOf
  * @property {string} [hint]
@@ -156,12 +157,12 @@ export class Column {
   show(place, i, isLast) {
     const { run } = this;
     const moment = run.moment(place.at[run.place]);
-    const { plans, plan } = this.plansAt(moment, isLast);
+    const { plans, plan, overview } = this.plansAt(moment, isLast);
     this.redraw = () => this.show(place, i, isLast);
     if (place.at[run.place] !== this.step) this.details.close();
     this.step = place.at[run.place];
     this.showExpected(isLast);
-    this.head.show(plan, plans, isLast ? Infinity : run.moves(moment.t));
+    this.head.show(plan, overview, isLast ? Infinity : run.moves(moment.t));
     this.notice?.show(run, moment.t, this.timeline.answers);
     this.story.show(i);
     this.machines?.show(place.at[run.place]);
@@ -199,7 +200,7 @@ export class Column {
   }
 
   /**
-   * plansAt returns the plans as they are at a moment, and the one to show.
+   * plansAt returns the plans as they are at a moment, the one to show, and the overview of all.
    * @param {import("./types.js").Moment} moment
    * @param {boolean} isLast
    */
@@ -212,9 +213,21 @@ export class Column {
     /** @type {Plan[]} */
     const plans = run.plansAt(moves).map((plan) => hindered.findLast((other) => other.plan === plan.plan) ?? plan);
     const latest = past.findLast((step) => plans.some((plan) => plan.plan === step.plan))?.plan;
-    const unexpected = plans.find((plan) => plan.plan === run.ending?.unexpected);
-    const first = isLast && (unexpected ?? plans.find((plan) => plan.byFault))?.plan; // at the end, no outcome of a fault hides behind another plan
-    return { plans, plan: plans.find((plan) => plan.plan === (this.pinned || first || latest)) ?? plans.at(-1) };
+    const first = isLast && this.firstToSee(plans)?.plan;
+    const overview = hindered.findLast((plan) => plan.overview)?.overview ?? run.overviews.at(moves);
+    return { plans, overview, plan: plans.find((plan) => plan.plan === (this.pinned || first || latest)) ?? plans.at(-1) };
+  }
+
+  /**
+   * firstToSee returns the plan that needs attention most at the end of the run, if any does.
+   * @param {Plan[]} plans
+   */
+  firstToSee(plans) {
+    const { run, hooks } = this;
+    const named = (/** @type {string | undefined} */ id) => plans.find((plan) => plan.plan === id);
+    const urgent = named(hooks.differing) ?? named(run.ending?.unexpected) ?? plans.find((plan) => plan.byFault);
+    if (urgent || run.live) return urgent; // a running conference shows the plan of its latest move
+    return plans.find((plan) => plan.attention) ?? plans.find((plan) => plan.passedOver || plan.standingVetoes);
   }
 
   /**

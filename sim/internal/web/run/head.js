@@ -1,7 +1,7 @@
 // What stands above the timeline: the result, and what the scenario is about. It keeps one
 // height at all moments of a run, so that the timeline stays where it is.
 
-import { count, h, patch } from "../dom.js";
+import { h, patch } from "../dom.js";
 import { Outcome } from "../outcome.js";
 
 /** @typedef {import("./types.js").Plan} Plan */
@@ -15,7 +15,6 @@ const SIZES = [
   (plan) => 2 * plan.headline.length + plan.reason.length,
 ];
 
-const MOST_PLANS = 3;
 const SQUEEZES = ["smaller", "smallest", "bare"]; // see view.css
 
 export class Head {
@@ -41,12 +40,12 @@ export class Head {
 
   /**
    * @param {Plan | undefined} plan the one to show
-   * @param {Plan[]} plans all, at that moment
+   * @param {string} overview of all plans, at that moment
    * @param {number} moves how many the record has then
    */
-  show(plan, plans, moves) {
+  show(plan, overview, moves) {
     if (!this.width) this.reserve();
-    this.outcome.show(stateOf(plan, this.run, plans));
+    this.outcome.show(stateOf(plan, this.run, overview));
     patch(this.rule, ruleOf(plan, this.run, moves));
     if (this.el.classList.contains(SQUEEZES[0])) this.squeeze();
   }
@@ -58,10 +57,10 @@ export class Head {
     const states = [...[...run.plans.values()].flatMap((track) => track.values), ...run.steps.flatMap((step) => step.plans ?? [])];
     const shown = states.map((plan) => ({ ...plan, headline: plan.why ?? "", reason: leadOf(plan, run) }));
     const largest = SIZES.map((size) => shown.map(size)).map((sizes) => states[sizes.indexOf(Math.max(...sizes))]);
+    const longestOverview = states.map((plan) => plan.overview ?? "").reduce((a, b) => (b.length > a.length ? b : a), "");
     const probes = [...new Set(largest)].map((plan) => {
       const outcome = new Outcome(!run.live, aboutOf(run));
-      const plans = run.plansAt(Infinity).map((/** @type {Plan} */ last) => (last.plan === plan?.plan ? plan : last));
-      outcome.show(stateOf(plan, run, plans));
+      outcome.show(stateOf(plan, run, longestOverview));
       outcome.reason.after(h("p.needs", {}, ruleOf(plan, run)));
       return h("div", {}, outcome.el);
     });
@@ -170,30 +169,14 @@ function ruleOf(plan, run, moves = Infinity) {
  * stateOf returns what Outcome shows. It has the outcome once: in the badge or, with several plans, in the headline.
  * @param {Plan | undefined} plan
  * @param {Run} run
- * @param {Plan[]} plans
+ * @param {string} overview is empty for a run with one plan
  */
-function stateOf(plan, run, plans) {
+function stateOf(plan, run, overview) {
   if (!plan) return { ...run.before, badge: "", reason: leadOf(run.before, run) };
-  if (run.plans.size < 2) return { ...plan, headline: plan.why, reason: leadOf(plan, run) };
-  const listed = listedOf(plans, plan);
-  const linesTellOfFaults = listed.some(({ why, harmless }) => !why && harmless); // such a line has the whole reason
-  const reason = leadOf(linesTellOfFaults ? { ...plan, harmless: "" } : plan, run);
-  const rest = plans.filter((other) => !listed.includes(other));
-  const more = rest.length > 0 && h("span.plan-line", {}, countOf(rest));
-  const own = reason !== causeOf(plan) && reason;
-  const lead = joined(own && `${plan.title}: ${own}`, ...otherVetoes(plans, plan, listed));
-  return { headline: [listed.map(lineOf), more], reason: lead };
-}
-
-/**
- * listedOf returns the plans that get a line: the one that is shown, those that a fault has decided, and the first ones.
- * @param {Plan[]} plans
- * @param {Plan} shown
- */
-function listedOf(plans, shown) {
-  const ranked = [shown, ...plans.filter(({ byFault }) => byFault), ...plans].map(({ plan }) => plan);
-  const ids = [...new Set(ranked)].slice(0, MOST_PLANS);
-  return plans.filter(({ plan }) => ids.includes(plan));
+  if (!overview) return { ...plan, headline: plan.why, reason: leadOf(plan, run) };
+  const lineTellsOfFaults = !plan.why && plan.harmless; // such a line has the whole reason
+  const reason = leadOf(lineTellsOfFaults ? { ...plan, harmless: "" } : plan, run);
+  return { headline: [h("span.overview", {}, `${overview} `), lineOf(plan)], reason: reason === causeOf(plan) ? "" : reason };
 }
 
 /** @param {Plan} plan */
@@ -212,29 +195,4 @@ function causeOf({ why, reason }) {
 /** @param {Plan} plan */
 function lineOf(plan) {
   return h("span.plan-line", {}, h("b", {}, `${plan.title}: ${resultOf(plan)}.`), ` ${causeOf(plan)} `);
-}
-
-/**
- * countOf counts the results of the plans that have no line.
- * @param {Plan[]} plans
- */
-function countOf(plans) {
-  const results = plans.map(resultOf);
-  const counts = [...new Set(results)].map((result) => `${results.filter((other) => other === result).length} ${result}`);
-  return `${count(plans.length, "more plan")}: ${counts.join("; ")}.`;
-}
-
-/**
- * otherVetoes tells of the vetoes on the other plans that the headline does not name.
- * @param {Plan[]} plans
- * @param {Plan} shown
- * @param {Plan[]} listed
- */
-function otherVetoes(plans, shown, listed) {
-  const vetoesOf = (/** @type {Plan} */ plan) =>
-    joined(listed.includes(plan) ? untoldVetoes(plan) : plan.standingVetoes, plan.endedVetoes, ...(plan.passedOver ?? []));
-  const vetoed = plans.filter((other) => other.plan !== shown.plan && vetoesOf(other));
-  const orPassed = vetoed.some((other) => other.passedOver) ? ", or passed without a veto holder" : "";
-  if (vetoed.length > MOST_PLANS) return [`${vetoed.length} other plans had vetoes${orPassed}.`];
-  return vetoed.map((other) => `${other.title}: ${vetoesOf(other)}`);
 }

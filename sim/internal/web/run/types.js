@@ -32,7 +32,7 @@
  */
 /**
  * @typedef {{k: number, plan: string, title: string, version: number, outcome: string, decidedAt?: number, byFault?: string, named?: string[],
- *   result: string, yielded?: string, needs?: string[], stage?: number, laterVoters?: string[],
+ *   result: string, overview?: string, attention?: boolean, yielded?: string, needs?: string[], stage?: number, laterVoters?: string[],
  *   endedVetoes?: string, standingVetoes?: string, passedOver?: string[],
  *   badge: string, badgeSign: string, headline: string, reason: string,
  *   opening?: string, why?: string, harmless?: string, parties: Party[], lines: Line[], steps: string[][] | null}} Plan
@@ -52,7 +52,8 @@
  *   capitals: {id: string, name: string}[], course: Course, summary?: string, needs?: string[], seconds: boolean,
  *   laterNeeds?: {moves: number, needs: string[]}[]}} Run
  */
-/** @typedef {{same: boolean, text: string, moves: number[]}} Difference */
+/** @typedef {{same: boolean, parting: string, moves: number[], steps: number[]}} Parting */
+/** @typedef {Parting & {text: string, table?: string[][], more?: string, plan?: string, political?: Parting}} Difference */
 /** @typedef {{runs: any[], live?: string, difference?: Difference}} Film */
 /** @typedef {{x: number, t: number, s: number, idle: boolean, step: number}} Moment see Run.moment */
 

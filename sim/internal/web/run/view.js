@@ -42,13 +42,15 @@ export class RunView {
     const spoken = h("div.sr", { role: "status" });
     /** @type {any} */
     this.player = new Player((/** @type {Place} */ place, /** @type {number} */ i) => this.show(place, i), film.live && "now");
+    const difference = film.difference && { ...film.difference, ...(options.noMachines && film.difference.political) };
     this.columns = this.runs.map((run, r) => new Column(run, {
       seek: (step) => this.seek(r, step), goTo: (place) => this.player.go(place), speak: (text) => put(spoken, text),
-      first: film.difference?.moves[r] ?? 0, ondraw: options.ondraw, noticeOf: options.noticeOf, hint: options.hint, help: options.help,
+      first: difference?.moves[r] ?? 0, differing: difference?.plan,
+      ondraw: options.ondraw, noticeOf: options.noticeOf, hint: options.hint, help: options.help,
     }));
     const columns = h(this.runs.length > 1 ? "div.two" : "div", {}, this.columns.map((column) => column.el));
     el.classList.add("run-view");
-    put(el, h("div.scroll", {}, film.difference && this.difference(film.difference), columns), this.player.el, spoken);
+    put(el, h("div.scroll", {}, difference && this.difference(difference), columns), this.player.el, spoken);
     this.stepper = new Stepper((on) => this.showDetails(on), (by) => this.player.step(by));
     this.player.el.append(this.stepper.el);
     this.setPlaces();
@@ -199,10 +201,16 @@ export class RunView {
   }
 
   /** @param {import("./types.js").Difference} difference */
-  difference({ same, text, moves }) {
-    const differs = (/** @type {Place} */ place) => this.runs.every((run, r) => place.at[r] >= run.stepOfMove(moves[r] - 1));
-    const go = h("button.btn", { type: "button", onclick: () => this.player.go(this.player.places.findIndex(differs)) }, "Go there");
-    return h("aside.notice.difference", { "aria-label": "The first difference" }, h("p", {}, text), !same && moves.some((move) => move > 0) && go);
+  difference({ text, table, more, parting, moves, steps }) {
+    const firstSteps = () => this.runs.map((run, r) => (steps[r] ? run.steps.findIndex(({ id }) => id === steps[r]) : run.stepOfMove(moves[r] - 1)));
+    const goThere = () => {
+      const wanted = firstSteps();
+      this.player.go(this.player.places.findIndex((/** @type {Place} */ place) => wanted.every((step, r) => place.at[r] >= step)));
+    };
+    const hasPlace = [...moves, ...steps].some((number) => number > 0);
+    const go = hasPlace && h("button.btn", { type: "button", onclick: goThere }, "Go there");
+    const outcomes = [h("p", {}, h("b", {}, text)), table && endings(table), more && h("p", {}, more)];
+    return h("aside.notice.difference", { "aria-label": "How the runs differ" }, outcomes, h("p.parting", {}, h("span", {}, parting), go));
   }
 
   /**
@@ -216,6 +224,15 @@ export class RunView {
     e.preventDefault();
     return true;
   }
+}
+
+/**
+ * endings shows how each plan ends in both runs.
+ * @param {string[][]} rows the first is the head of the table
+ */
+function endings([head, ...rows]) {
+  const rowOf = (/** @type {string[]} */ [plan, ...cells]) => h("tr", {}, h("th", { scope: "row" }, plan), cells.map((cell) => h("td", {}, cell)));
+  return h("table", {}, h("thead", {}, h("tr", {}, head.map((text) => h("th", { scope: "col" }, text)))), h("tbody", {}, rows.map(rowOf)));
 }
 
 /**

@@ -534,6 +534,7 @@
       this.record = [];
       this.recordTimes = [];
       this.plans = /* @__PURE__ */ new Map();
+      this.overviews = new Track("");
       this.pledges = new Track([]);
       this.termRows = [];
       this.terms = new Track({ rows: [], notes: [] });
@@ -573,6 +574,7 @@
       for (const state of all(film2.plans)) {
         if (!this.plans.has(state.plan)) this.plans.set(state.plan, new Track(null));
         this.plans.get(state.plan).push(state.k, state);
+        if (state.overview) this.overviews.push(state.k, state.overview);
       }
       for (const { k, list } of all(film2.pledges)) this.pledges.push(k, list);
       for (const table3 of all(film2.terms)) {
@@ -1977,7 +1979,6 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     (plan) => String(plan.needs).length + plan.reason.length,
     (plan) => 2 * plan.headline.length + plan.reason.length
   ];
-  var MOST_PLANS = 3;
   var SQUEEZES = ["smaller", "smallest", "bare"];
   var Head = class {
     /** @param {Run} run */
@@ -2000,12 +2001,12 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     }
     /**
      * @param {Plan | undefined} plan the one to show
-     * @param {Plan[]} plans all, at that moment
+     * @param {string} overview of all plans, at that moment
      * @param {number} moves how many the record has then
      */
-    show(plan, plans, moves) {
+    show(plan, overview, moves) {
       if (!this.width) this.reserve();
-      this.outcome.show(stateOf(plan, this.run, plans));
+      this.outcome.show(stateOf(plan, this.run, overview));
       patch(this.rule, ruleOf(plan, this.run, moves));
       if (this.el.classList.contains(SQUEEZES[0])) this.squeeze();
     }
@@ -2015,10 +2016,10 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const states = [...[...run.plans.values()].flatMap((track) => track.values), ...run.steps.flatMap((step) => step.plans ?? [])];
       const shown2 = states.map((plan) => ({ ...plan, headline: plan.why ?? "", reason: leadOf(plan, run) }));
       const largest = SIZES.map((size) => shown2.map(size)).map((sizes) => states[sizes.indexOf(Math.max(...sizes))]);
+      const longestOverview = states.map((plan) => plan.overview ?? "").reduce((a, b) => b.length > a.length ? b : a, "");
       const probes = [...new Set(largest)].map((plan) => {
         const outcome = new Outcome(!run.live, aboutOf(run));
-        const plans = run.plansAt(Infinity).map((last) => last.plan === plan?.plan ? plan : last);
-        outcome.show(stateOf(plan, run, plans));
+        outcome.show(stateOf(plan, run, longestOverview));
         outcome.reason.after(h("p.needs", {}, ruleOf(plan, run)));
         return h("div", {}, outcome.el);
       });
@@ -2090,22 +2091,12 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     const label = run.plans.size > 1 && String(stages) !== String(run.needs) ? `${shown2.title} needs` : "Needs";
     return [h("b", {}, label), ...stages.map((text, i) => h(i + 1 === present ? "b" : "span", {}, i ? " · " : " ", text))];
   }
-  function stateOf(plan, run, plans) {
+  function stateOf(plan, run, overview) {
     if (!plan) return { ...run.before, badge: "", reason: leadOf(run.before, run) };
-    if (run.plans.size < 2) return { ...plan, headline: plan.why, reason: leadOf(plan, run) };
-    const listed = listedOf(plans, plan);
-    const linesTellOfFaults = listed.some(({ why, harmless }) => !why && harmless);
-    const reason = leadOf(linesTellOfFaults ? { ...plan, harmless: "" } : plan, run);
-    const rest = plans.filter((other) => !listed.includes(other));
-    const more = rest.length > 0 && h("span.plan-line", {}, countOf(rest));
-    const own = reason !== causeOf(plan) && reason;
-    const lead = joined(own && `${plan.title}: ${own}`, ...otherVetoes(plans, plan, listed));
-    return { headline: [listed.map(lineOf), more], reason: lead };
-  }
-  function listedOf(plans, shown2) {
-    const ranked = [shown2, ...plans.filter(({ byFault }) => byFault), ...plans].map(({ plan }) => plan);
-    const ids = [...new Set(ranked)].slice(0, MOST_PLANS);
-    return plans.filter(({ plan }) => ids.includes(plan));
+    if (!overview) return { ...plan, headline: plan.why, reason: leadOf(plan, run) };
+    const lineTellsOfFaults = !plan.why && plan.harmless;
+    const reason = leadOf(lineTellsOfFaults ? { ...plan, harmless: "" } : plan, run);
+    return { headline: [h("span.overview", {}, `${overview} `), lineOf(plan)], reason: reason === causeOf(plan) ? "" : reason };
   }
   function resultOf({ result, byFault }) {
     return byFault ? `${result} (${byFault})` : result;
@@ -2115,18 +2106,6 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   }
   function lineOf(plan) {
     return h("span.plan-line", {}, h("b", {}, `${plan.title}: ${resultOf(plan)}.`), ` ${causeOf(plan)} `);
-  }
-  function countOf(plans) {
-    const results = plans.map(resultOf);
-    const counts = [...new Set(results)].map((result) => `${results.filter((other) => other === result).length} ${result}`);
-    return `${count(plans.length, "more plan")}: ${counts.join("; ")}.`;
-  }
-  function otherVetoes(plans, shown2, listed) {
-    const vetoesOf = (plan) => joined(listed.includes(plan) ? untoldVetoes(plan) : plan.standingVetoes, plan.endedVetoes, ...plan.passedOver ?? []);
-    const vetoed = plans.filter((other) => other.plan !== shown2.plan && vetoesOf(other));
-    const orPassed = vetoed.some((other) => other.passedOver) ? ", or passed without a veto holder" : "";
-    if (vetoed.length > MOST_PLANS) return [`${vetoed.length} other plans had vetoes${orPassed}.`];
-    return vetoed.map((other) => `${other.title}: ${vetoesOf(other)}`);
   }
 
   // sim/internal/web/run/inforce.js
@@ -7031,12 +7010,12 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     show(place2, i, isLast) {
       const { run } = this;
       const moment = run.moment(place2.at[run.place]);
-      const { plans, plan } = this.plansAt(moment, isLast);
+      const { plans, plan, overview } = this.plansAt(moment, isLast);
       this.redraw = () => this.show(place2, i, isLast);
       if (place2.at[run.place] !== this.step) this.details.close();
       this.step = place2.at[run.place];
       this.showExpected(isLast);
-      this.head.show(plan, plans, isLast ? Infinity : run.moves(moment.t));
+      this.head.show(plan, overview, isLast ? Infinity : run.moves(moment.t));
       this.notice?.show(run, moment.t, this.timeline.answers);
       this.story.show(i);
       this.machines?.show(place2.at[run.place]);
@@ -7071,7 +7050,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       list.scrollIntoView({ block: "nearest" });
     }
     /**
-     * plansAt returns the plans as they are at a moment, and the one to show.
+     * plansAt returns the plans as they are at a moment, the one to show, and the overview of all.
      * @param {import("./types.js").Moment} moment
      * @param {boolean} isLast
      */
@@ -7082,9 +7061,20 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const hindered = past.flatMap((step) => step.plans ?? []).filter((plan) => plan.k === moves);
       const plans = run.plansAt(moves).map((plan) => hindered.findLast((other) => other.plan === plan.plan) ?? plan);
       const latest = past.findLast((step) => plans.some((plan) => plan.plan === step.plan))?.plan;
-      const unexpected = plans.find((plan) => plan.plan === run.ending?.unexpected);
-      const first = isLast && (unexpected ?? plans.find((plan) => plan.byFault))?.plan;
-      return { plans, plan: plans.find((plan) => plan.plan === (this.pinned || first || latest)) ?? plans.at(-1) };
+      const first = isLast && this.firstToSee(plans)?.plan;
+      const overview = hindered.findLast((plan) => plan.overview)?.overview ?? run.overviews.at(moves);
+      return { plans, overview, plan: plans.find((plan) => plan.plan === (this.pinned || first || latest)) ?? plans.at(-1) };
+    }
+    /**
+     * firstToSee returns the plan that needs attention most at the end of the run, if any does.
+     * @param {Plan[]} plans
+     */
+    firstToSee(plans) {
+      const { run, hooks } = this;
+      const named = (id) => plans.find((plan) => plan.plan === id);
+      const urgent = named(hooks.differing) ?? named(run.ending?.unexpected) ?? plans.find((plan) => plan.byFault);
+      if (urgent || run.live) return urgent;
+      return plans.find((plan) => plan.attention) ?? plans.find((plan) => plan.passedOver || plan.standingVetoes);
     }
     /**
      * @param {Plan | undefined} plan
@@ -7152,11 +7142,13 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.runs = this.runsOf(film2);
       const spoken = h("div.sr", { role: "status" });
       this.player = new Player((place2, i) => this.show(place2, i), film2.live && "now");
+      const difference = film2.difference && { ...film2.difference, ...options.noMachines && film2.difference.political };
       this.columns = this.runs.map((run, r) => new Column(run, {
         seek: (step) => this.seek(r, step),
         goTo: (place2) => this.player.go(place2),
         speak: (text) => put(spoken, text),
-        first: film2.difference?.moves[r] ?? 0,
+        first: difference?.moves[r] ?? 0,
+        differing: difference?.plan,
         ondraw: options.ondraw,
         noticeOf: options.noticeOf,
         hint: options.hint,
@@ -7164,7 +7156,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       }));
       const columns = h(this.runs.length > 1 ? "div.two" : "div", {}, this.columns.map((column) => column.el));
       el.classList.add("run-view");
-      put(el, h("div.scroll", {}, film2.difference && this.difference(film2.difference), columns), this.player.el, spoken);
+      put(el, h("div.scroll", {}, difference && this.difference(difference), columns), this.player.el, spoken);
       this.stepper = new Stepper((on2) => this.showDetails(on2), (by) => this.player.step(by));
       this.player.el.append(this.stepper.el);
       this.setPlaces();
@@ -7298,10 +7290,16 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       if (found >= 0) this.seek(0, found);
     }
     /** @param {import("./types.js").Difference} difference */
-    difference({ same: same2, text, moves }) {
-      const differs = (place2) => this.runs.every((run, r) => place2.at[r] >= run.stepOfMove(moves[r] - 1));
-      const go2 = h("button.btn", { type: "button", onclick: () => this.player.go(this.player.places.findIndex(differs)) }, "Go there");
-      return h("aside.notice.difference", { "aria-label": "The first difference" }, h("p", {}, text), !same2 && moves.some((move) => move > 0) && go2);
+    difference({ text, table: table3, more, parting, moves, steps }) {
+      const firstSteps = () => this.runs.map((run, r) => steps[r] ? run.steps.findIndex(({ id }) => id === steps[r]) : run.stepOfMove(moves[r] - 1));
+      const goThere = () => {
+        const wanted = firstSteps();
+        this.player.go(this.player.places.findIndex((place2) => wanted.every((step, r) => place2.at[r] >= step)));
+      };
+      const hasPlace = [...moves, ...steps].some((number) => number > 0);
+      const go2 = hasPlace && h("button.btn", { type: "button", onclick: goThere }, "Go there");
+      const outcomes = [h("p", {}, h("b", {}, text)), table3 && endings(table3), more && h("p", {}, more)];
+      return h("aside.notice.difference", { "aria-label": "How the runs differ" }, outcomes, h("p.parting", {}, h("span", {}, parting), go2));
     }
     /**
      * key does what a key stands for, and says whether it has a meaning here.
@@ -7316,6 +7314,10 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       return true;
     }
   };
+  function endings([head, ...rows]) {
+    const rowOf2 = ([plan, ...cells]) => h("tr", {}, h("th", { scope: "row" }, plan), cells.map((cell) => h("td", {}, cell)));
+    return h("table", {}, h("thead", {}, h("tr", {}, head.map((text) => h("th", { scope: "col" }, text)))), h("tbody", {}, rows.map(rowOf2)));
+  }
   function placesOf(runs) {
     const all = runs.flatMap((run) => run.steps.map((step, i) => ({ run, i, step })));
     if (runs.length > 1) all.sort((a, b) => a.step.at - b.step.at || a.i - b.i || a.run.place - b.run.place);
