@@ -55,8 +55,8 @@ func (f *changeFinder) addPledges(term string) {
 }
 
 // addExtension adds changes that could have extended an expired agreement. In one change, all
-// voters agree to an extension, except those that objected. For each capital that objected, there
-// is one more change: only this capital changes its answer.
+// voters agree to an extension, except those that objected: see withFewerExtenders. For each capital
+// that objected, there is one more change: only this capital changes its answer.
 func (f *changeFinder) addExtension(p *scenarios.Plan, a *terms.Agreement) {
 	dated := slices.DeleteFunc(p.Draft.Lifetimes(), func(l terms.Lifetime) bool { return l.While != nil })
 	if a.Status != terms.Expired || len(dated) == 0 {

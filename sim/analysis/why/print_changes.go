@@ -33,6 +33,9 @@ func (p *printer) writeList(l changeList) (unlisted int) {
 	}
 	if !p.verbose {
 		slices.SortStableFunc(groups, func(a, b flipGroup) int { return a.flips[0].Size - b.flips[0].Size })
+	}
+	groups = withVotesBeforeNewRules(groups)
+	if !p.verbose {
 		groups = groups[:min(len(groups), cmp.Or(p.answer.shown, shownInShort))]
 	}
 	p.writeHeading(l.heading + ":")
@@ -55,6 +58,26 @@ func (p *printer) writeList(l changeList) (unlisted int) {
 		unlisted -= len(g.flips)
 	}
 	return unlisted
+}
+
+// withVotesBeforeNewRules moves the entries that replace a whole rule behind the last one that only changes votes.
+// A new rule is one edit, but asks for more than several votes do.
+func withVotesBeforeNewRules(groups []flipGroup) []flipGroup {
+	isNoVote := func(c Change) bool { return c.Kind != KindPosition && c.Kind != KindVeto }
+	replacesRule := func(c Change) bool { return len(c.edits) > 0 && c.edits[0].replacesRule } // an answer from JSON has no edits
+	end := len(groups)
+	for end > 0 && slices.ContainsFunc(groups[end-1].flips[0].Changes, isNoVote) {
+		end--
+	}
+	var others, newRules []flipGroup
+	for _, g := range groups[:end] {
+		if slices.ContainsFunc(g.flips[0].Changes, replacesRule) {
+			newRules = append(newRules, g)
+		} else {
+			others = append(others, g)
+		}
+	}
+	return slices.Concat(others, newRules, groups[end:])
 }
 
 func (p *printer) whyNoChange() string {

@@ -83,6 +83,14 @@ func newSearch(ctx context.Context, f *changeFinder, player Player) (*changeSear
 // findFlips plays single changes and, unless the options or the goal say otherwise, changes
 // together. It returns the trials that lead to the goal, and whether it has combined changes.
 func (x *changeSearch) findFlips() (found []*trial, combined bool) {
+	found, combined = x.playChanges()
+	for i, t := range found {
+		found[i] = x.withFewerExtenders(t)
+	}
+	return found, combined
+}
+
+func (x *changeSearch) playChanges() (found []*trial, combined bool) {
 	x.play(x.playableSingles()...)
 	found = x.smallestFlips(x.singles)
 	if x.options.Singles || !x.goal.moreConsent && len(found) > 0 { // if one change can make an agreement fail, pairs are not tried

@@ -87,7 +87,7 @@ func (b *stageFinder) addRules(clause terms.Rule, place []int) {
 				if len(place) > 0 { // only this clause is replaced
 					change = fmt.Sprintf("had required “%s” instead of “%s”", b.words.Rule(by), b.words.Rule(clause))
 				}
-				add(phrase{before: change}, "", by)
+				add(phrase{before: change}, "", by).edits[0].replacesRule = len(place) == 0
 			}
 		}
 	case terms.RuleConsentOf, terms.RuleNoObjectionFrom:
