@@ -11,3 +11,9 @@ func OnCores(o Options, n int) Options {
 	o.numCores = n
 	return o
 }
+
+// OriginOf returns the plan that the reason of a finding is about.
+func OriginOf(f *Finding) string { return f.origin().ID }
+
+// EffectOf returns what the column EFFECT says of a finding.
+func EffectOf(f *Finding) string { return f.explanation.Effect }

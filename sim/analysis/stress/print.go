@@ -108,7 +108,7 @@ func (r *Result) sentence(equal []*Finding) string {
 // aside continues the changes of a finding with how its run differs. That need not be their cause, so it has no "because".
 func (r *Result) aside(f *Finding) string {
 	reason := r.reasonOf(f)
-	plan := only(len(f.Changes) > 1, "for "+r.words().Plan(f.origin().ID)+", ")
+	plan := only(len(f.namedChanges()) > 1, "for "+r.words().Plan(f.origin().ID)+", ")
 	return only(reason != "", " ("+plan+reason+")")
 }
 
@@ -142,7 +142,7 @@ func (r *Result) ifElected(f *Finding) (clause string) {
 // changes says what the fault of equal findings makes of the plans.
 func (r *Result) changes(equal ...*Finding) string {
 	var parts []string
-	for _, c := range equal[0].Changes {
+	for _, c := range equal[0].namedChanges() {
 		parts = append(parts, r.words().Plan(c.ID)+" "+r.became(equal, c))
 	}
 	return strings.Join(parts, "; ")
@@ -267,5 +267,5 @@ func (f *Finding) hasChangesOf(g *Finding) bool {
 	differs := func(c Change) bool {
 		return c.Vote == NeverProposed && account.AbsenceIn(f.run.Timeline, c.ID) != account.AbsenceIn(g.run.Timeline, c.ID)
 	}
-	return slices.Equal(f.Changes, g.Changes) && !slices.ContainsFunc(f.Changes, differs)
+	return slices.Equal(f.namedChanges(), g.namedChanges()) && !slices.ContainsFunc(f.namedChanges(), differs)
 }

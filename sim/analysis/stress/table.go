@@ -2,7 +2,6 @@ package stress
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -48,7 +47,9 @@ func (r *Result) writeOthers(page *text.Page) {
 func distinct(first *Finding, others []*Finding) (all []*Finding) {
 	shown := []*Finding{first}
 	for _, f := range others {
-		hasOutcome := func(g *Finding) bool { return slices.EqualFunc(f.Changes, g.Changes, hasSameState) && !g.OnlyHorizon }
+		hasOutcome := func(g *Finding) bool {
+			return slices.EqualFunc(f.namedChanges(), g.namedChanges(), hasSameState) && !g.OnlyHorizon
+		}
 		repeats := func(g *Finding) bool { return hasOutcome(g) && f.hasTargetOf(g) && f.isElection() == g.isElection() }
 		hasRoom := len(all) < usualRows || !slices.ContainsFunc(shown, hasOutcome)
 		if hasRoom && !slices.ContainsFunc(shown, repeats) {
@@ -122,8 +123,9 @@ func (r *Result) faultName(f *Finding) string {
 }
 
 // outcomeCell says what becomes of the plans. Of several plans, it names the worst first.
+// Of many, it names only the worst and the dependent plans that the fault stops.
 func (r *Result) outcomeCell(f *Finding) string {
-	const mostNamed = 3
+	const mostNamed, mostStopped = 3, 6
 	state := func(c Change) string {
 		if account.Change(c.How) == account.ChangedBound {
 			return r.otherTies([]*Finding{f}, c.ID)
@@ -137,14 +139,18 @@ func (r *Result) outcomeCell(f *Finding) string {
 	if len(r.Plans) == 1 {
 		return state(worst)
 	}
-	all := []string{worst.ID + " " + state(worst)}
-	for _, c := range f.Changes {
-		if c.ID != worst.ID {
-			all = append(all, c.ID+" "+state(c))
-		}
+	others := slices.DeleteFunc(f.namedChanges(), func(c Change) bool { return c.ID == worst.ID })
+	named := others
+	if len(others) >= mostNamed {
+		named = slices.DeleteFunc(slices.Clone(f.stopped), func(c Change) bool { return c.ID == worst.ID })
+		named = named[:min(len(named), mostStopped)]
 	}
-	if len(all) > mostNamed {
-		return fmt.Sprintf("%s, and %d more plans", all[0], len(all)-1)
+	all := []string{worst.ID + " " + state(worst)}
+	for _, c := range named {
+		all = append(all, c.ID+" "+state(c))
+	}
+	if unnamed := len(others) - len(named); unnamed > 0 {
+		all = append(all, "and "+text.Count(unnamed, "more plan"))
 	}
 	return strings.Join(all, ", ")
 }
