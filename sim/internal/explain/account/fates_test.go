@@ -19,6 +19,9 @@ func TestEachMoveHasOneFateAndEachFaultOneEnd(t *testing.T) {
 	seen := map[sim.FateKind]int{}
 	for seed := range depth.Cases(uint64(500)) {
 		file := grown.Overlapping(seed)
+		if seed%10 == 9 {
+			file = grown.Several(seed)
+		}
 		s, err := scenarios.Parse("talks.yaml", []byte(file))
 		if err != nil {
 			t.Fatal(err)
