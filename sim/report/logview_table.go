@@ -29,17 +29,18 @@ type logTable struct {
 	rows []rows.Row
 }
 
-// Table writes the entries, and below them what each node holds. If height is above 0, it leaves out
-// the first rows until the text has so many lines, or one row.
+// Table writes the entries, and below them whether the logs agree, and what each node holds.
+// If height is above 0, it leaves out the first rows until the text has so many lines, or one row.
 func (l *LogView) Table(o Options, height int) string {
-	rows := l.rows()
+	rows, agreement := l.rows(), l.agreement()
 	if height > 0 {
 		rows = rows[max(0, len(rows)-height):]
 	}
 	for ; ; rows = rows[1:] {
 		t := logTable{LogView: l, Page: text.NewPage(o), rows: rows}
 		t.writeEntries()
-		t.writeCopies()
+		t.writeAgreement(agreement)
+		t.writeCopies(agreement.Behind)
 		if height <= 0 || len(rows) <= 1 || strings.Count(t.String(), "\n") <= height {
 			return t.String()
 		}
@@ -91,8 +92,11 @@ func (t *logTable) columns(areShared bool) (all []logColumn) {
 	largest := slices.MaxFunc(groups, func(a, b []int) int { return len(a) - len(b) })
 	for _, nodes := range groups {
 		c := logColumn{names: each(nodes, t.name), nodes: nodes, width: 2}
-		if len(nodes) > mostStacked && nodes[0] == largest[0] {
-			c.names = []string{fmt.Sprint("all ", len(nodes), only(len(groups) > 1, " others"))}
+		switch {
+		case len(nodes) > 1 && len(groups) == 1:
+			c.names = []string{allNodes(len(nodes))}
+		case len(nodes) > mostStacked && nodes[0] == largest[0]:
+			c.names = []string{fmt.Sprintf("all %d others", len(nodes))}
 		}
 		for _, cell := range append(each(logged, func(r rows.Row) string { return r.Cells[nodes[0]] }), c.names...) {
 			c.width = min(max(c.width, text.Columns(cell)), t.Width/3)
@@ -156,9 +160,14 @@ func (t *logTable) unread(nodes []int) string {
 	return "its log"
 }
 
-// writeCopies writes each copy once, below the nodes that hold it.
-func (t *logTable) writeCopies() {
-	for _, nodes := range t.groups(func(a, b int) bool { return reflect.DeepEqual(t.Nodes[a].Holds, t.Nodes[b].Holds) }) {
+// writeCopies writes each copy below the nodes that hold it. Nodes that are behind are listed separately,
+// because they can lack votes that the copy does not show.
+func (t *logTable) writeCopies(behind []string) {
+	isBehind := func(n int) bool { return slices.Contains(behind, t.Nodes[n].Capital) }
+	areAlike := func(a, b int) bool {
+		return isBehind(a) == isBehind(b) && reflect.DeepEqual(t.Nodes[a].Holds, t.Nodes[b].Holds)
+	}
+	for _, nodes := range t.groups(areAlike) {
 		held := t.Nodes[nodes[0]].Holds
 		who := strings.Join(each(nodes, func(n int) string { return t.name(n) + t.Nodes[n].states() }), ", ")
 		hold := "Plans on " + who + ":"

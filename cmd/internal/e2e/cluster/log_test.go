@@ -35,7 +35,7 @@ func TestLogOfAPartitionedCluster(t *testing.T) {
 	m.Want(0, "log --width 200", "North proposes truce v1", "South says: “more”", "Snapshots: south up to index")
 	for id, want := range map[string]terms.Outcome{"North": terms.Withdrawn, "South": terms.Withdrawn, "Isle": terms.Open} {
 		m.Eventually(0, "plan truce --local --json --at "+strings.ToLower(id), fmt.Sprintf(`"outcome": %q`, want))
-		_, below, _ := strings.Cut(m.Want(0, "log --width 200"), "Raft term.")
+		_, below, _ := strings.Cut(m.Want(0, "log --width 200"), "Plans on")
 		if held := regexp.MustCompile(id + `[^:]*: truce v1, (\w+)`).FindStringSubmatch(below); held == nil || held[1] != string(want) {
 			t.Errorf("a local read of %s gives %s, but the table says: %s", id, want, below)
 		}
@@ -45,6 +45,9 @@ func TestLogOfAPartitionedCluster(t *testing.T) {
 	}
 	m.Want(0, "log --last 1", "...") // the end of Isle's log is shown, too
 	m.Want(0, "log --to 1", "1 ── config ─", "─ 1 1 1 The number under each node")
+	for _, command := range []string{"log", "log --to 1"} {
+		m.Eventually(0, command, "Logs Isle (cut-off) lacks the last", "the other 2 nodes have the same log")
+	}
 	m.Want(0, "crash north")
 	var shown scenariocmd.ShownLogs
 	if err := json.Unmarshal([]byte(m.Want(0, "log --json")), &shown); err != nil {
