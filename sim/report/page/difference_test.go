@@ -101,7 +101,7 @@ func variantOf(seed uint64) string {
 }
 
 func TestAComparisonNamesThePlansThatEndDifferently(t *testing.T) {
-	for _, seed := range depth.Seeds[uint64](80) {
+	for _, seed := range depth.Seeds[uint64](80, 15) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			a, b := play(t, "a.yaml", []byte(grown.Several(seed))), play(t, "b.yaml", []byte(variantOf(seed)))
 			first, second := jsonPlans(t, a), jsonPlans(t, b)

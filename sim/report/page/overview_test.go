@@ -142,7 +142,7 @@ func overviewOfWhy(t *testing.T, run *Run) string {
 }
 
 func TestTheOverviewAgreesWithTheJSONReport(t *testing.T) {
-	for _, seed := range depth.Seeds[uint64](60) {
+	for _, seed := range depth.Seeds[uint64](60, 6, 15) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			run := play(t, "several.yaml", []byte(grown.Several(seed)))
 			overview := lastOverview(new(filmOf(run)))
