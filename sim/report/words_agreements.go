@@ -55,7 +55,8 @@ func (w Words) aboutAgreement(p *account.Plan) []Line {
 	}
 	add("%s.", adopted)
 	lines = append(lines, w.silenceLines(p)...)
-	for _, line := range w.passedOverLines(p) {
+	addAll(w.extensionLines(p))
+	for _, line := range w.vetoLines(p) {
 		lines = append(lines, Line{Text: line, Kind: AboutVeto})
 	}
 	if over && (w.verbose || a.Facts.Ending == nil || a.Facts.Ending.Cause != terms.EndedAsAgreed) {

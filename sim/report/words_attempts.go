@@ -216,6 +216,9 @@ func (w Words) silenceLines(p *account.Plan) (lines []Line) {
 	}
 	for _, s := range p.Stages {
 		add("Silence counted as consent", w.stage(p.View.Procedure, s.Name), "", w.byAttempt(s.Answers, account.Answer.BySilence))
+		for _, line := range w.noChanceLines(s) {
+			lines = append(lines, Line{Text: line})
+		}
 	}
 	awaited := w.book.Awaited(p)
 	isAwaited := func(a account.Answer) bool { return slices.Contains(awaited, a.Capital) }
@@ -243,4 +246,27 @@ func (w Words) sameArticles(v *terms.PlanView, a account.Answer) string {
 		return y == nil || !y.Value.Equal(x.Value)
 	}
 	return only(len(then) == len(v.Terms) && !slices.ContainsFunc(then, isGone), ", which has the same terms")
+}
+
+// noChanceLines names the capitals whose silence counted as consent although they had no chance to answer.
+// It leaves out those for which the line about their silence names that fault, and not an earlier attempt.
+func (w Words) noChanceLines(s account.Stage) []string {
+	isLeftOut := func(a account.Answer) bool {
+		isNamed := a.Fault != nil && a.Attempt() == account.NoAttempt
+		return !a.BySilence() || a.NoChance == nil || isNamed || w.book.IsForParty()
+	}
+	capitalOf := func(a account.Answer) string { return a.Capital }
+	return grouped(slices.DeleteFunc(slices.Clone(s.Answers), isLeftOut), capitalOf, func(a account.Answer, who []string) string {
+		lead := w.ListAll(who) + " had no chance to vote"
+		nodes := w.its(who) + " node" + only(len(who) > 1, "s")
+		switch {
+		case len(a.NoChance.By) == 0: // as in a report that hides the nodes
+			return lead + ", because of a fault."
+		case a.NoChance.Is == account.Unheard:
+			return lead + ": " + nodes + " never heard about the vote."
+		case len(who) > 1:
+			return lead + ": " + nodes + " were down when the vote closed."
+		}
+		return lead + ": " + nodes + " was down when the vote closed."
+	})
 }

@@ -318,7 +318,7 @@ func (c *Conference) faultClause(p *account.Plan) string {
 	case p.Cause == account.Fault:
 	case !slices.ContainsFunc(p.Deciding, isSure):
 		return ""
-	case slices.ContainsFunc(p.Deciding, func(h account.Hindrance) bool { return !p.IsShown(&h) }):
+	case p.Faultless != nil, slices.ContainsFunc(p.Deciding, func(h account.Hindrance) bool { return !p.IsShown(&h) }):
 		return "Perhaps " + c.words.Cause(p) + "."
 	}
 	return text.UpperFirst(c.words.Cause(p)) + "."

@@ -204,6 +204,7 @@ func (x *changeSearch) withoutFaults(told *account.Plan) string {
 		}
 		text += " However, the moves of " + x.words.Amid(x.silenced(told)) +
 			" are all scripted, so this comparison cannot show whether a fault prevented a vote."
+		text = report.Clean("Perhaps a fault changed the outcome: "+x.atEnd.Cause(told)+".") + " " + text
 	}
 	if late := was.DecidedAt.Sub(is.DecidedAt); late > 0 && is.DecidedAt != 0 {
 		text += fmt.Sprintf(" The faults delayed the decision by %s.", late.Words())

@@ -54,6 +54,7 @@ type Answer struct {
 	// These say more of a party without an answer.
 	HeldBack *terms.Move  // the statement by which it held back
 	Refused  *terms.Entry // its last answer, which the rules refused
+	NoChance *Hindrance   // its node was down when the vote closed, or never heard of the vote; Fault can be another one
 	Withheld *sim.Played  // its step, which was meant for something that faults have kept from the record
 	Early    bool         // Refused came during an earlier stage
 	Late     bool         // Refused came after the stage had closed, and was not refused for its version
@@ -68,7 +69,8 @@ type Answer struct {
 	Earlier *Answer // its last answer in an earlier stage, if it gave one by a move
 	Joined  bool    // it has joined the agreement after the adoption
 
-	version int // of the text that it is asked about
+	version  int  // of the text that it is asked about
+	cameLate bool // see [vote.cameLate]
 }
 
 // OldVersion returns the version that one of the party's moves answers, if a later one has replaced it. Otherwise it returns 0.
@@ -190,6 +192,8 @@ type Plan struct {
 	VetoedBy []string // whose vetoes have stopped it; its stored outcome can be "rejected"
 
 	PassedOver []PassedOver // the veto holders without whom it was adopted, stage by stage; nil unless it is adopted
+
+	Extensions []Extension // of its agreement, in order
 
 	Obstacle *Obstacle // set if it is adopted, and cannot enter into force
 
