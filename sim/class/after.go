@@ -13,7 +13,6 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/deals"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report/text"
 	"github.com/parley-sim/parley/sim/workbench"
@@ -82,16 +81,19 @@ func (c *Class) discussion(ctx context.Context, names bool) *AfterState {
 	for i, r := range rooms {
 		t := r.table("")
 		if t.Plan.Outcome == terms.Adopted {
-			a.Rooms[i].limits, a.Rooms[i].apart = c.limitFacts(&a.Rooms[i], t), c.leftOut(t)
+			a.Rooms[i].limits, a.Rooms[i].apart = c.limitFacts(&a.Rooms[i], t), slices.DeleteFunc(c.leftOut(t), a.Rooms[i].isHindered)
 			for _, id := range a.Rooms[i].apart {
 				a.Rooms[i].apartWhy = strings.TrimSpace(a.Rooms[i].apartWhy + " " + c.against(id, t.Plan.Terms, false))
 			}
 			continue
 		}
-		a.Rooms[i].apart = vetoers(t)
+		a.Rooms[i].apart = slices.DeleteFunc(vetoers(t), a.Rooms[i].isHindered)
 		a.Rooms[i].Why, a.Rooms[i].steps = c.ways(ctx, &t.Plan)
+		if x := &a.Rooms[i]; x.steps == 0 && len(x.Why) > 0 && !x.faultless {
+			x.Why = []string{"By the capitals' instructions, this plan would have passed if all of their votes had been recorded."}
+		}
 		for _, p := range t.Now.Parties {
-			if len(a.Sheets) == 0 && p.Symbol == workbench.No {
+			if len(a.Sheets) == 0 && p.Symbol == workbench.No && !a.Rooms[i].isHindered(p.ID) {
 				a.Table = append(a.Table, Refusal{r.number, c.player(p.ID, slices.Contains(a.Rooms[i].computers, p.ID)), c.words.Terms(t.Plan.Cited(p.ID))})
 			}
 		}
@@ -123,13 +125,10 @@ func (c *Class) pointsInRange(p *scenarios.Party, term string) (lines []workbenc
 func (c *Class) afterRoom(r *room, names bool) AfterRoom {
 	t := r.table("")
 	x := c.textIn(r, t)
-	a := AfterRoom{Room: r.number, Result: strings.TrimSpace(x.Result + " " + x.Reason), Symbol: workbench.No, Points: c.points(t.Plan.Terms),
-		Rows: x.Rows, Story: c.story(r, t), Why: []string{}}
-	if x.Signed {
-		a.Symbol, a.Result = workbench.Yes, strings.TrimSpace(x.Result+" "+c.sentences(x, workbench.No))
-	}
-	if x.Open {
-		a.Result = "The vote has not ended."
+	a := AfterRoom{Room: r.number, Symbol: workbench.No, Points: c.points(t.Plan.Terms), Rows: x.Rows, Story: c.story(r, t),
+		Why: []string{}, hindered: c.hindrances(r, t), faultless: !c.hadFaults(r)}
+	if a.Result = c.resultWords(r, t, x, a.hindered); x.Signed {
+		a.Symbol = workbench.Yes
 	}
 	for i := range a.Story {
 		if names {
@@ -140,25 +139,25 @@ func (c *Class) afterRoom(r *room, names bool) AfterRoom {
 		}
 	}
 	a.Story = c.withIncidents(r, t, a.Story, names)
-	if f, lost, had := c.machineFact(r, t); had {
+	if f, lost, had := c.machineFact(r, t, a.hindered); had {
 		a.machines, a.lost = &f, lost
 	}
-	told := c.accountOf(r, t)
-	unanswered := told.With(account.None, account.Silent, account.KeptOut)
 	var silent []string
 	for _, p := range x.Parties {
 		_, answered := x.Answers[p.ID]
 		switch last := lastProposal(t); {
 		case x.byComputer(p.ID), !answered && last.Move.Capital == p.ID && c.computerMade(r, last):
 			a.computers = append(a.computers, p.ID)
-		case !answered && slices.Contains(unanswered, p.ID) && c.policyPlays(place{r.number, p.ID}):
-			if a.computers = append(a.computers, p.ID); told.Answer(p.ID).Fault == nil && told.Answer(p.ID).Refused == nil {
+		case !answered && isUnanswered(t, p) && c.policyPlays(place{r.number, p.ID}):
+			if a.computers = append(a.computers, p.ID); !a.isHindered(p.ID) {
 				silent = append(silent, p.ID)
 			}
 		}
 	}
-	consented := told.With(account.Consented)
-	if yes := slices.DeleteFunc(slices.Clone(a.computers), func(id string) bool { return !slices.Contains(consented, id) }); x.Signed && len(yes) > 0 {
+	hasNotAccepted := func(id string) bool {
+		return !slices.ContainsFunc(x.Parties, func(p workbench.Party) bool { return p.ID == id && p.Symbol == workbench.Yes })
+	}
+	if yes := slices.DeleteFunc(slices.Clone(a.computers), hasNotAccepted); x.Signed && len(yes) > 0 {
 		a.Result += " The computer accepted on behalf of " + c.words.List(yes) + "."
 	}
 	if slices.ContainsFunc(x.Parties, func(p workbench.Party) bool { return p.Symbol == workbench.No && x.byComputer(p.ID) }) {
@@ -169,6 +168,31 @@ func (c *Class) afterRoom(r *room, names bool) AfterRoom {
 	}
 	a.accepted = c.studentsAccept(r, t)
 	return a
+}
+
+// resultWords says how the vote on a room's last text has ended, and what has decided it. The caller
+// holds c.mu.
+func (c *Class) resultWords(r *room, t *workbench.Table, x *Text, hindered []hindrance) string {
+	result, closed, reason := x.Result, "", x.Reason
+	switch closing := closingOf(t); {
+	case closing != nil:
+		_, closed = c.closingWords(r, closing.Entry)
+	case c.state.Ended:
+		result = "The teacher ended the talks, but the nodes could not record that the vote had closed."
+	case x.Open:
+		result, reason = "The vote has not ended.", ""
+	}
+	if x.Signed {
+		reason = c.sentences(x, workbench.No)
+	}
+	said := []string{result, closed, reason, c.hindranceWords(t, hindered)}
+	return strings.Join(slices.DeleteFunc(said, func(s string) bool { return s == "" }), " ")
+}
+
+// isHindered reports whether a fault has kept a capital out of the room's last vote. The record may
+// then not have what the capital wanted.
+func (a *AfterRoom) isHindered(capital string) bool {
+	return slices.ContainsFunc(a.hindered, func(h hindrance) bool { return h.capital == capital })
 }
 
 // points returns how many points a text is worth to each capital that has a score sheet.

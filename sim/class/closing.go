@@ -7,13 +7,35 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 )
 
+// closer is what has closed a vote. The record has only a capital's call or a deadline of the
+// scenario, which stand in for it.
+type closer string
+
+const (
+	byTeacher closer = "teacher"
+	byClock   closer = "clock"
+)
+
+// closingWords says what has closed a vote, as it happens or in the past tense. The caller holds c.mu.
+func (c *Class) closingWords(r *room, e *terms.Entry) (present, past string) {
+	switch c.madeBy(r, e).Closer {
+	case byTeacher:
+		return "The teacher closes the vote.", "The teacher closed the vote."
+	case byClock:
+		return "Time is up, and the vote closes.", "The vote closed when time was up."
+	}
+	return "The vote closes.", ""
+}
+
 // closeVotes ends the votes of all rooms when the lecturer ends the class. If only the time is up,
 // it ends just those that pass by it: a closed vote is in the record for good, and the lecturer can
 // still give the other rooms more time. If a vote cannot be closed now, a later tick tries again.
 func (c *Class) closeVotes(ctx context.Context, ended bool) {
 	for _, r := range c.allRooms() {
-		if ended || c.passesIfClosed(r) {
-			_ = c.closeVote(ctx, r)
+		if ended {
+			_ = c.closeVote(ctx, r, byTeacher)
+		} else if c.passesIfClosed(r) {
+			_ = c.closeVote(ctx, r, byClock)
 		}
 	}
 }
@@ -61,7 +83,7 @@ func (c *Class) passesIfClosed(r *room) bool {
 
 // closeVote ends the vote on the text of a room. If the text then goes to another stage, closeVote
 // also ends the vote of that stage.
-func (c *Class) closeVote(ctx context.Context, r *room) error {
+func (c *Class) closeVote(ctx context.Context, r *room, who closer) error {
 	r.moving.Lock()
 	defer r.moving.Unlock()
 	for {
@@ -70,17 +92,27 @@ func (c *Class) closeVote(ctx context.Context, r *room) error {
 			return nil
 		}
 		m, by := c.closingMove(v)
-		if m.Verb == terms.VerbClock { // the leader's machine is the one that is sure to run
-			machines, _ := r.machines()
-			leader := slices.IndexFunc(machines, func(x Machine) bool { return x.Leader })
-			if leader < 0 {
-				return refusef(503, "Cannot close the vote in room %d because its cluster has no leader. "+
+		if m.Verb == terms.VerbClock {
+			if by = r.connectedVoter(); by == "" {
+				return refusef(503, "Cannot close the vote in room %d because its cluster has no quorum. "+
 					"Restart any stopped nodes, repair any cut links, and try again.", r.number)
 			}
-			by = machines[leader].ID
 		}
-		if err := c.move(ctx, r, by, "", m); err != nil {
+		if err := c.moveFrom(ctx, r, by, moveOrigin{Closer: who}, m); err != nil {
 			return err
 		}
 	}
+}
+
+// connectedVoter returns a capital whose node can record a move, if possible the leader. It returns
+// "" if there is none.
+func (r *room) connectedVoter() (id string) {
+	machines, lines := r.machines()
+	outages := outagesOf(machines, lines)
+	for _, m := range machines {
+		if m.Votes && outages[m.ID] == "" && (id == "" || m.Leader) {
+			id = m.ID
+		}
+	}
+	return id
 }

@@ -81,6 +81,7 @@ func (c *Class) playPolicies(ctx context.Context, r *room) {
 		return // somebody else is making a move; the next tick tries again
 	}
 	defer r.moving.Unlock()
+	c.keepPromises(ctx, r) // those that had to wait for a repair
 	t, record := r.table(""), r.record()
 	c.mu.Lock()
 	now, total, proposed := c.elapsed(), c.state.Total, c.madeBy(r, lastProposal(t)).At
@@ -120,6 +121,7 @@ func (c *Class) playPolicies(ctx context.Context, r *room) {
 		if c.move(ctx, r, played[i].Seat, "", *m) != nil {
 			c.lastTry[played[i]] = now
 		}
+		c.keepPromises(ctx, r)
 		return // the state has changed
 	}
 }

@@ -49,7 +49,7 @@ func (c *Class) deskRequests() map[string]requestFunc {
 		"claim": changing(func(s *state, q *request) error { return c.decideClaim(s.person(q.Person), q) }),
 		"room":  c.addRoom,
 		"fault": inRoom(c.fault),
-		"close": inRoom(func(ctx context.Context, r *room, _ *request) error { return c.closeVote(ctx, r) }),
+		"close": inRoom(func(ctx context.Context, r *room, _ *request) error { return c.closeVote(ctx, r, byTeacher) }),
 		"end":   c.end,
 	}
 }
@@ -278,6 +278,7 @@ func (c *Class) deskRoom(r *room) DeskRoom {
 	proposed := c.madeBy(r, lastProposal(t)).At / 60
 	d := DeskRoom{Room: r.number, Text: c.textIn(r, t), Since: "after " + c.timeOfLastMove(r, t), Notes: c.notes(r.number, "")}
 	d.Machines, d.Lines = r.machines()
+	outages := r.outages()
 	if d.Text.Open {
 		d.Since = text.Count(now-proposed, "minute") + " old"
 		d.Stuck = c.state.Phase == Talk && now-proposed >= stuckMinutes && c.hadStudents(r)
@@ -286,7 +287,7 @@ func (c *Class) deskRoom(r *room) DeskRoom {
 		id, at := name.ID, place{r.number, name.ID}
 		x := c.state.seatAt(at)
 		seat := DeskSeat{Party: workbench.Party{ID: id, Name: name.Name, Symbol: workbench.None}, People: c.state.peopleAt(at), Pen: x.Pen, Policy: c.policyPlays(at),
-			Hand: x.Hand != "", Minutes: now - proposed}
+			Hand: x.Hand != "", Minutes: now - proposed, isOut: outages[id] != ""}
 		if i := slices.IndexFunc(d.Text.Parties, func(p workbench.Party) bool { return p.ID == id }); i >= 0 {
 			seat.Party = d.Text.Parties[i]
 			seat.Party.Name = name.Name // the desk says beside it who plays
@@ -306,7 +307,7 @@ func (c *Class) deskRoom(r *room) DeskRoom {
 				seat.Word += " (the computer)"
 			}
 		}
-		if len(x.Draft.Values) > 0 && seat.Symbol == workbench.None {
+		if len(x.Draft.Values) > 0 && seat.Symbol == workbench.None && d.Text.Open && !seat.isOut {
 			seat.Word = "is drafting"
 		}
 		d.Seats = append(d.Seats, seat)
@@ -351,8 +352,12 @@ func (c *Class) firstNeed(rooms []DeskRoom) (most *Need) {
 				add(3, Need{r.Room, "Nobody is playing " + name, fmt.Sprintf("In room %d, the computer is negotiating for %s. "+
 					"Another seat has three or more students, so you could move one to %s.", r.Room, name, name),
 					[]Action{{"Let the computer take over", "policy", x.ID}}})
-			case r.Text.Open && x.Symbol == workbench.None && !x.notAsked && !x.Policy && x.Minutes >= silentMinutes && !helped:
-				add(2, Need{r.Room, name + " has not voted", fmt.Sprintf("Room %d has been waiting %s for %s.",
+			case r.Text.Open && x.Symbol == workbench.None && !x.notAsked && !x.isOut && !x.Policy && x.Minutes >= silentMinutes && !helped:
+				title := name + " has not voted"
+				if r.Text.Faults[x.ID] != "" {
+					title = name + " has no vote recorded"
+				}
+				add(2, Need{r.Room, title, fmt.Sprintf("Room %d has been waiting %s for %s.",
 					r.Room, text.Count(x.Minutes, "minute"), text.Join(x.People, "and")),
 					[]Action{hint, {"Let the computer play", "policy", x.ID}}})
 			}

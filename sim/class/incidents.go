@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
 	"github.com/parley-sim/parley/sim/report/text"
 	"github.com/parley-sim/parley/sim/workbench"
 )
@@ -22,6 +21,7 @@ type incident struct {
 	Move     terms.Move `json:",omitzero"`  // the move that was not recorded, with its number
 	Person   string     `json:",omitempty"` // who made that move; "" for the computer
 	Down     bool       `json:",omitempty"` // that move was never sent, because the capital's machine was down
+	Unsent   bool       `json:",omitempty"` // that move was never sent, because the vote had gone on without the capital's machine
 }
 
 // The kinds of incident that are no faults. Each is also its word in the table of moves.
@@ -122,11 +122,16 @@ func (c *Class) incidentWords(r *room, x *incident) Message {
 		why := "its node times out waiting for a quorum"
 		if x.Down {
 			why = "its node is down"
+		} else if x.Unsent {
+			why = "its node cannot reach a quorum"
 		}
 		m.Computer = x.Person == ""
 		if m.Text = fmt.Sprintf("%s %s, but the move is not recorded: %s.",
 			c.player(m.Seat, m.Computer), does, why); c.recordedLate(r, x) {
 			m.Text = fmt.Sprintf("%s %s, but %s. The move is recorded later.", c.player(m.Seat, m.Computer), does, why)
+		}
+		if x.Unsent && x.Move.Version > 0 {
+			m.Text += fmt.Sprintf(" The phone still showed the vote on version %d.", x.Move.Version)
 		}
 	}
 	return m
@@ -135,9 +140,8 @@ func (c *Class) incidentWords(r *room, x *incident) Message {
 // recordedLate reports whether the record has a move whose sender was told that it had failed. The
 // caller holds c.mu.
 func (c *Class) recordedLate(r *room, x *incident) bool {
-	return !x.Down && slices.ContainsFunc(r.record(), func(e terms.Entry) bool {
-		m := &e.Move
-		return m.Capital == x.Move.Capital && m.Number == x.Move.Number && m.Verb == x.Move.Verb && m.Version == x.Move.Version
+	return !x.Down && !x.Unsent && slices.ContainsFunc(r.record(), func(e terms.Entry) bool {
+		return e.Move.Capital == x.Move.Capital && e.Move.Number == x.Move.Number && isSameMove(&e.Move, &x.Move)
 	})
 }
 
@@ -158,43 +162,16 @@ func (c *Class) withIncidents(r *room, t *workbench.Table, story []Message, name
 	return append(all, story[next:]...)
 }
 
-// accountOf returns the account of a room's last text. It knows of each capital's last answer to that
-// text, if the machines did not record it. The caller holds c.mu.
-func (c *Class) accountOf(r *room, t *workbench.Table) *account.Plan {
-	book, record := account.New(&c.scenario.Charter), r.record()
-	for i := range record {
-		book.Take(&record[i])
-	}
-	for _, x := range c.state.incidentsIn(r.number) {
-		if x.Kind != notRecorded || !x.Move.IsAnswer() || c.recordedLate(r, &x) {
-			continue
-		}
-		last := answerOf(t, x.Move.Capital)
-		isToThisText := x.Move.Version == t.Plan.Version && x.After >= lastProposal(t).Result.Sequence
-		if isToThisText && (last == nil || last.Entry.Result.Sequence <= x.After) {
-			book.Lose(&x.Move, t.Plan.Opened)
-		}
-	}
-	return book.Plan(&t.Plan)
-}
-
 // machineFact returns what the machines have done to a room, and false if nothing has happened to
-// them. lost is true if a capital's last answer to the last text is missing in the record. The
-// caller holds c.mu.
-func (c *Class) machineFact(r *room, t *workbench.Table) (f fact, lost, had bool) {
+// them. lost is true if that may explain how the vote on the last text has ended. The caller holds
+// c.mu.
+func (c *Class) machineFact(r *room, t *workbench.Table, hindered []hindrance) (f fact, lost, had bool) {
 	count := map[string]int{}
-	computer := map[string]bool{}
 	for _, x := range c.state.incidentsIn(r.number) {
-		if x.Kind == notRecorded && c.recordedLate(r, &x) {
-			continue
-		}
-		count[x.Kind]++
-		if x.Kind == notRecorded {
-			computer[x.Move.Capital] = x.Person == ""
+		if x.Kind != notRecorded || !c.recordedLate(r, &x) {
+			count[x.Kind]++
 		}
 	}
-	told := c.accountOf(r, t)
-	missing := account.Who(told.Answers, func(a account.Answer) bool { return a.Fault != nil })
 	var parts []string
 	for _, kind := range [][3]string{{"crash", "crash", "crashes"}, {"cut", "cut link", "cut links"}, {elected, "election", "elections"},
 		{notRecorded, "move that was not recorded", "moves that were not recorded"}} {
@@ -204,11 +181,12 @@ func (c *Class) machineFact(r *room, t *workbench.Table) (f fact, lost, had bool
 	}
 	f = fact{headline: fmt.Sprintf("Room %d had %s.", r.number, text.Join(parts, "and")), question: "When could the room's nodes " +
 		"commit moves, and when could they not?"}
-	if lost = len(missing) > 0 && (t.Plan.Outcome != terms.Adopted || told.Cause == account.MaybeFault); lost {
-		f.headline, f.reason = fmt.Sprintf("In room %d, the nodes did not record every vote.", r.number),
-			fmt.Sprintf("%s voted on the last version, but the vote was not recorded. This was a technical failure, "+
-				"not a political decision. %s",
-				c.players(missing, func(id string) bool { return computer[id] }), f.headline)
+	if lost = couldHaveDecided(t, hindered); lost {
+		f.reason = c.hindranceWords(t, hindered) + " This was a technical failure, not a political decision. " + f.headline
+		f.headline = fmt.Sprintf("In room %d, not every capital could vote at the end.", r.number)
+		if slices.ContainsFunc(hindered, func(h hindrance) bool { return h.lost != nil }) {
+			f.headline = fmt.Sprintf("In room %d, the nodes did not record every vote.", r.number)
+		}
 	}
 	return f, lost, len(parts) > 0
 }

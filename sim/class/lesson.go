@@ -41,8 +41,8 @@ func (c *Class) against(capital string, settings []terms.Setting, own bool) stri
 func (c *Class) limitFacts(r *AfterRoom, t *workbench.Table) (facts []fact) {
 	room := r.Room
 	for _, x := range t.Now.Parties {
-		if x.Symbol != workbench.Yes || slices.Contains(r.computers, x.ID) {
-			continue // the text has passed without the consent of this capital, or there is no student to ask
+		if x.Symbol != workbench.Yes || slices.Contains(r.computers, x.ID) || r.isHindered(x.ID) {
+			continue // the capital has not consented, may have changed its mind, or has no student to ask
 		}
 		if why := c.against(x.ID, t.Plan.Terms, false); why != "" {
 			what := fmt.Sprintf("In room %d, %s accepted less than its minimum.", room, x.Name)
@@ -125,6 +125,9 @@ func (a *AfterState) conclude(first []fact) {
 			if r.steps == 0 {
 				headline, question = fmt.Sprintf("Room %d had a plan that could have passed, but did not sign it.", r.Room),
 					"Why did the room not sign it?"
+			}
+			if r.steps == 0 && !r.faultless {
+				question = "Did the faults or the talks keep the room from signing it?"
 			}
 			if r.steps == 0 && r.accepted && r.held != "" {
 				headline, question = fmt.Sprintf("In room %d, all students accepted, but the computer did not.", r.Room), "Would a person in the computer's seat have signed?"

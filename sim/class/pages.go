@@ -51,6 +51,11 @@ type Text struct {
 	Changed map[string]string `json:"changed"`          // by term: the value that this version has replaced, in words
 	Vetoes  []string          `json:"vetoes,omitempty"` // while the vote is open: the capitals that can stop the text alone, unless all can
 	Veto    string            `json:"veto,omitempty"`   // the same, in a sentence
+
+	// Faults is set in a room that has had faults. It says by capital why a vote is missing: "down",
+	// "no-quorum", "unknown" or, once the class has ended, "lost".
+	Faults map[string]string `json:"faults,omitempty"`
+	Lost   string            `json:"lost,omitempty"` // once the class has ended: whose vote was lost, in a sentence
 }
 
 // Answer is the answer of a capital to a text.
@@ -137,7 +142,8 @@ type SeatState struct {
 	Notes    []Message         `json:"notes"`              // the private notes that the seat has sent and received
 	News     []News            `json:"news"`               // the news that the seat has received
 	Story    []Message         `json:"story"`              // the moves in the room, as sentences
-	Machine  string            `json:"machine,omitempty"`  // if the capital's machine is down: a sentence that says so
+	Machine  string            `json:"machine,omitempty"`  // if the capital's machine is down or cannot reach a quorum: a sentence that says so
+	AcceptIf string            `json:"acceptIf,omitempty"` // while the seat's "Accept if" lasts: what it waits for, in sentences
 	Claim    *Claim            `json:"claim,omitempty"`    // another phone wants to be this person
 	Asks     int               `json:"asks,omitempty"`     // this phone waits for an answer to its claim, which has this number; then Seat is null
 }
@@ -192,6 +198,7 @@ type DeskSeat struct {
 	Hand    bool     `json:"hand"`    // somebody at the seat has a question
 
 	notAsked bool // the open text needs no answer from it
+	isOut    bool // its node is down, or cannot reach a quorum
 }
 
 // Machine is the machine of a capital: its Raft node in one room.
@@ -300,11 +307,13 @@ type AfterRoom struct {
 	apart    []string // the capitals without which the text was signed or, if it was not signed, those that vetoed it
 	apartWhy string   // what speaks against a signed text for these capitals, in sentences
 
-	computers []string // the capitals whose last answer the computer gave, or that it played without an answer
-	held      string   // if the computer has not accepted the last text: who has said what, in sentences
-	accepted  bool     // all students have accepted the last text
-	machines  *fact    // what happened to the machines; nil if nothing did
-	lost      bool     // an answer to the last text is missing in the record
+	computers []string    // the capitals whose last answer the computer gave, or that it played without an answer
+	held      string      // if the computer has not accepted the last text: who has said what, in sentences
+	accepted  bool        // all students have accepted the last text
+	machines  *fact       // what happened to the machines; nil if nothing did
+	lost      bool        // a fault may explain how the vote on the last text has ended
+	hindered  []hindrance // the capitals that a fault kept out of that vote
+	faultless bool        // the room has had no fault
 }
 
 // AfterSheet is the score sheet of a capital. It was secret during the talk, and the page for the

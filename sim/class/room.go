@@ -39,6 +39,8 @@ type room struct {
 	faulting sync.Mutex // held by the method fault, so that two requests cannot start the same machine twice
 	computer *computer  // guarded by moving; nil before the talk
 
+	promised map[string]attempt // guarded by moving; by capital: see keepPromises
+
 	mu      sync.Mutex               // protects the fields below
 	nodes   map[string]*node.Node    // the nodes that run, by capital
 	records map[string][]terms.Entry // the record of each capital, as the method table last read it
@@ -55,6 +57,7 @@ type room struct {
 const (
 	startTimeout = 30 * time.Second // how long it may take until all machines run and the first text is proposed
 	moveTimeout  = 8 * time.Second  // how long it may take to record a move
+	outageWait   = time.Second      // the same for a node that cannot reach a quorum, since all other moves of the room wait meanwhile
 	mostTables   = 16               // how many results of the method table a room keeps
 )
 
@@ -63,7 +66,8 @@ const (
 // a room, that room continues.
 func openRoom(ctx context.Context, number int, s *scenarios.Scenario, folder string, changed func()) (r *room, err error) {
 	r = &room{number: number, public: s, net: network.New(network.Config{Seed: int64(number)}), changed: changed, stores: map[string]storage.Stores{},
-		nodes: map[string]*node.Node{}, records: map[string][]terms.Entry{}, tables: map[int]*workbench.Table{}, lines: []Line{}}
+		nodes: map[string]*node.Node{}, records: map[string][]terms.Entry{}, tables: map[int]*workbench.Table{}, lines: []Line{},
+		promised: map[string]attempt{}}
 	defer func() {
 		if err != nil {
 			r, err = nil, errors.Join(fmt.Errorf("room %d: %w", number, err), r.close())
@@ -105,7 +109,7 @@ func openRoom(ctx context.Context, number int, s *scenarios.Scenario, folder str
 		if i := slices.IndexFunc(s.Script, opens); i >= 0 {
 			by, plan = s.Script[i].By[0], s.Plan(s.Script[i].Move.Plan)
 		}
-		err = r.submit(ctx, by, terms.Move{Verb: terms.VerbPropose, Plan: plan.ID, Draft: &plan.Draft, NoConsent: true}, 0)
+		_, err = r.submit(ctx, by, terms.Move{Verb: terms.VerbPropose, Plan: plan.ID, Draft: &plan.Draft, NoConsent: true}, 0)
 	}
 	r.takeElections() // the first one is no news
 	return r, err
@@ -158,14 +162,23 @@ func (r *room) node(capital string) *node.Node {
 }
 
 // table returns the proposed text, its vote and all moves of the room, as the machine of a capital
-// knows them. If capital is "" or its machine has no text yet, table uses the longest record.
+// knows them. If capital is "" or its machine has no text yet, table uses the longest record. So it
+// does for a machine without an outage, which gets what it lacks before it signs a move.
 func (r *room) table(capital string) (t *workbench.Table) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for id, n := range r.nodes {
-		r.records[id] = n.Record()
+		if record := n.Record(); len(record) >= len(r.records[id]) { // after a restart, it is shorter for a moment
+			r.records[id] = record
+		}
 	}
-	for _, record := range [][]terms.Entry{r.records[capital], r.longest()} {
+	longest, outages := r.longest(), r.outagesLocked()
+	for id := range r.nodes {
+		if outages[id] == "" {
+			r.records[id] = longest
+		}
+	}
+	for _, record := range [][]terms.Entry{r.records[capital], longest} {
 		if t = r.tables[len(record)]; t == nil {
 			if len(r.tables) >= mostTables {
 				clear(r.tables)
@@ -192,18 +205,18 @@ func (r *room) record() []terms.Entry {
 	return r.longest()
 }
 
-// submit records a move through the capital's own machine. The parameter "elapsed" is how long the
-// rooms have talked, in seconds.
+// submit records a move through the capital's own machine, and returns the number of the move. The
+// parameter "elapsed" is how long the rooms have talked, in seconds.
 //
 // A move without a time gets the later of two times: the start of the scenario plus elapsed, and
 // the time of the last move. If a deadline has passed, the move gets the time of the deadline, so
 // that the move still counts. Only [Class.closeVote] ends a vote at its deadline.
 //
 // The caller holds r.moving, except in openRoom, where nobody else can make a move yet.
-func (r *room) submit(ctx context.Context, capital string, m terms.Move, elapsed int) error {
+func (r *room) submit(ctx context.Context, capital string, m terms.Move, elapsed int) (number uint64, err error) {
 	n, whose := r.node(capital), report.WordsIn(r.public).Whose(capital)
-	if n == nil { // the phone still shows this after a restart, so it speaks of the past
-		return refusef(503, "The move was not recorded because %s node was down. Try again.", whose)
+	if n == nil {
+		return 0, notRecordedError(whose, nodeDown)
 	}
 	if state := r.table("").State; m.Time == 0 {
 		m.Time = max(state.Now(), r.public.Start.Add(terms.Duration(elapsed)))
@@ -211,16 +224,20 @@ func (r *room) submit(ctx context.Context, capital string, m terms.Move, elapsed
 			m.Time = min(m.Time, next)
 		}
 	}
-	ctx, cancel := context.WithTimeout(ctx, moveTimeout)
+	wait := moveTimeout
+	if r.outages()[capital] != "" {
+		wait = outageWait
+	}
+	ctx, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	receipt, err := n.Submit(ctx, m)
 	if err != nil {
-		return refusef(503, "%s node could not record the move. It may be unable to reach a quorum. Try again.", whose)
+		return receipt.Number, notRecordedError(whose, r.outages()[capital])
 	}
 	if receipt.Outcome == node.Refused {
-		return refusef(409, "The rules do not allow this move: %s.", report.WordsIn(r.public).Refusal(&receipt.Result))
+		return receipt.Number, refusef(409, "The rules do not allow this move: %s.", report.WordsIn(r.public).Refusal(&receipt.Result))
 	}
-	return nil
+	return receipt.Number, nil
 }
 
 // fault stops or restarts the machine of one capital, or cuts or repairs the line between the
@@ -233,6 +250,7 @@ func (r *room) fault(ctx context.Context, do string, capitals []string) (changed
 	r.faulting.Lock()
 	defer r.faulting.Unlock()
 	defer r.changed()
+	r.table("") // the phones of a machine that fails keep what they have shown
 	switch len(capitals) {
 	case 1:
 		n := r.node(capitals[0])
@@ -269,6 +287,11 @@ func (r *room) fault(ctx context.Context, do string, capitals []string) (changed
 func (r *room) machines() (machines []Machine, lines []Line) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	return r.machinesLocked(), slices.Clone(r.lines)
+}
+
+// machinesLocked returns the machines. The caller holds r.mu.
+func (r *room) machinesLocked() (machines []Machine) {
 	for _, id := range r.capitals {
 		m := Machine{Name: Name{id, r.public.Charter.Name(id)}, Votes: r.public.Charter.Capital(id).VotesInRaft(), Role: "down"}
 		if n := r.nodes[id]; n != nil {
@@ -278,7 +301,7 @@ func (r *room) machines() (machines []Machine, lines []Line) {
 		}
 		machines = append(machines, m)
 	}
-	return machines, slices.Clone(r.lines)
+	return machines
 }
 
 // close stops all machines, and closes their disks.

@@ -95,19 +95,40 @@ func (c *Class) answer(ctx context.Context, q *request) error {
 	defer r.moving.Unlock()
 	t := r.table("")
 	v := &t.Plan
-	if q.Version != v.Version {
-		return refusef(409, "The plan has changed. Read it again.")
-	}
-	if why := c.whyNotAsked(t, at.Seat); why != "" && answerOf(t, at.Seat) == nil { // an answer that ended a stage can come twice
-		return refusef(409, "%s", why)
-	}
-	settings, err := c.withValues(nil, q.Values)
+	m, err := c.answerMove(t, at.Seat, q)
 	if err != nil {
 		return err
 	}
-	m := terms.Move{Verb: terms.VerbConsent, Plan: v.ID, Version: v.Version}
+	switch notAsked := c.whyNotAsked(t, at.Seat); {
+	case q.Version != v.Version:
+		return c.turnDown(r, at, q.sender, m, "The plan has changed. Read it again.")
+	case notAsked != "" && answerOf(t, at.Seat) == nil: // an answer that ended a stage can come twice
+		return c.turnDown(r, at, q.sender, m, notAsked)
+	case c.isRepeated(r, t, at.Seat, &m):
+		return nil
+	case v.Outcome != terms.Open:
+		return c.turnDown(r, at, q.sender, m, "The vote on this plan has ended.")
+	}
+	wanted, _ := c.withValues(v.Terms, q.Values) // the values are possible: see answerMove
+	if why := c.against(at.Seat, wanted, true); m.Verb == terms.VerbConsent && why != "" && !q.Sure {
+		if m.If != nil {
+			why = "Check the terms you requested. " + why
+		}
+		return &refused{Status: 409, Ask: why + " Accept this plan anyway?"}
+	}
+	if err := c.studentMove(ctx, r, at, q.sender, m); err != nil {
+		return err
+	}
+	c.giveIn(context.WithoutCancel(ctx), r)
+	return nil
+}
+
+// answerMove returns the move for a student's answer to the version that the phone shows.
+func (c *Class) answerMove(t *workbench.Table, capital string, q *request) (terms.Move, error) {
+	m := terms.Move{Verb: terms.VerbConsent, Plan: t.Plan.ID}
+	settings, err := c.withValues(nil, q.Values)
 	switch {
-	case q.Answer == "yes":
+	case err != nil, q.Answer == "yes":
 	case q.Answer == "abstain":
 		m.Verb = terms.VerbAbstain
 	case q.Answer == "if" && len(settings) > 0:
@@ -116,40 +137,35 @@ func (c *Class) answer(ctx context.Context, q *request) error {
 			m.If.All = append(m.If.All, terms.Condition{Test: &terms.Test{Term: s.Term, Op: terms.OpIn, Values: []terms.Value{s.Value}}})
 		}
 	case q.Answer == "no" && !slices.ContainsFunc(q.Terms, func(term string) bool { return c.scenario.Charter.Term(term) == nil }):
-		m = objection(t.State, at.Seat, v, q.Terms...)
+		m = objection(t.State, capital, &t.Plan, q.Terms...)
 	default:
-		return refusef(400,
+		err = refusef(400,
 			`Invalid vote: expected "yes", "abstain", "if" with the values you need, or "no" with the terms you object to.`)
 	}
-	last := answerOf(t, at.Seat)
+	m.Version = q.Version
+	return m, err
+}
+
+// isRepeated reports whether the students of a capital have given this answer already. After an
+// answer of the computer, or after a move that was not recorded, the same answer is new.
+func (c *Class) isRepeated(r *room, t *workbench.Table, capital string, m *terms.Move) bool {
+	last := answerOf(t, capital)
 	c.mu.Lock()
-	byComputer := c.byComputer(r, last) // if the computer gave the last answer, the same answer from a student is new
-	c.mu.Unlock()
-	if position, _ := t.State.PositionOf(v.ID, at.Seat); position == terms.Consent && q.Answer == "yes" && !byComputer {
-		return nil // the capital has accepted, perhaps because the text is its own
+	defer c.mu.Unlock()
+	unrecorded := c.state.seatAt(place{r.number, capital}).Unrecorded
+	isOvertaken := unrecorded != nil && (last == nil || last.Entry.Move.Number < unrecorded.Number)
+	if isOvertaken || c.byComputer(r, last) {
+		return false
 	}
-	if last != nil && !byComputer {
-		before := last.Entry.Move
-		before.Conference, before.Capital, before.Number, before.Time, before.History = "", "", 0, 0, ""
-		if before.Digest() == m.Digest() {
-			return nil
-		}
+	if position, _ := t.State.PositionOf(t.Plan.ID, capital); position == terms.Consent && m.Verb == terms.VerbConsent && m.If == nil {
+		return true // the capital has accepted, perhaps because the text is its own
 	}
-	if v.Outcome != terms.Open {
-		return refusef(409, "The vote on this plan has ended.")
+	if last == nil {
+		return false
 	}
-	wanted, _ := c.withValues(v.Terms, q.Values) // the values are possible: see settings
-	if why := c.against(at.Seat, wanted, true); m.Verb == terms.VerbConsent && why != "" && !q.Sure {
-		if m.If != nil {
-			why = "Check the terms you requested. " + why
-		}
-		return &refused{Status: 409, Ask: why + " Accept this plan anyway?"}
-	}
-	if err := c.move(ctx, r, at.Seat, q.sender, m); err != nil {
-		return err
-	}
-	c.giveIn(context.WithoutCancel(ctx), r)
-	return nil
+	again := *m
+	again.Capital, again.Number = capital, last.Entry.Move.Number
+	return isSameMove(&again, &last.Entry.Move)
 }
 
 // propose proposes a text with other values. If the vote on the last text is still open, the move
@@ -166,11 +182,9 @@ func (c *Class) propose(ctx context.Context, q *request) error {
 	if err != nil {
 		return err
 	}
-	changed := slices.DeleteFunc(slices.Clone(settings), func(s terms.Setting) bool {
-		return slices.ContainsFunc(v.Terms, func(x terms.Setting) bool { return x.Term == s.Term && x.Value.Equal(s.Value) })
-	})
+	changed := missingIn(v.Terms, settings)
 	open := v.Outcome == terms.Open
-	m := terms.Move{Verb: terms.VerbAmend, Plan: v.ID, Version: v.Version, Set: changed}
+	m := terms.Move{Verb: terms.VerbAmend, Plan: v.ID, Version: q.Version, Set: changed}
 	if !open {
 		draft := c.scenario.Plan(v.ID).Draft
 		draft.Terms = settings
@@ -179,52 +193,26 @@ func (c *Class) propose(ctx context.Context, q *request) error {
 	switch not, why := workbench.Forbidden(c.public, settings), c.against(at.Seat, settings, true); {
 	case len(changed) == 0 && last.Move.Capital == at.Seat && q.Version != v.Version: // the request was repeated
 	case q.Version != v.Version:
-		return refusef(409, "The plan has changed. Read the new version before you propose your own.")
+		return c.turnDown(r, at, q.sender, m, "The plan has changed. Read the new version before you propose your own.")
 	case open && len(changed) == 0:
 		return refusef(409, "These terms have already been proposed. Change a value first.")
 	case v.Outcome == terms.Adopted:
-		return refusef(409, "The plan has already been signed.")
+		return c.turnDown(r, at, q.sender, m, "The plan has already been signed.")
 	case not != "":
 		return refusef(409, "%s", not)
 	case why != "" && !q.Sure:
 		return &refused{Status: 409, Ask: why + " Propose this plan anyway?"}
 	default:
-		if err := c.move(ctx, r, at.Seat, q.sender, m); err != nil {
+		if err := c.studentMove(ctx, r, at, q.sender, m); err != nil {
 			return err
 		}
-		if open {
-			c.acceptAsAsked(context.WithoutCancel(ctx), r, t, changed)
-		}
+		c.keepPromises(context.WithoutCancel(ctx), r)
 		c.giveIn(context.WithoutCancel(ctx), r)
 	}
 	return c.change(func(s *state) error {
 		s.seatAt(at).Draft = Draft{}
 		return nil
 	})
-}
-
-// acceptAsAsked accepts an amended text for the students who had asked for exactly these changes
-// with "accept if". If such a move fails, the students can still answer. The caller holds r.moving.
-func (c *Class) acceptAsAsked(ctx context.Context, r *room, before *workbench.Table, changes []terms.Setting) {
-	for _, seat := range c.seats {
-		last, t, person := answerOf(before, seat.ID), r.table(""), ""
-		c.mu.Lock()
-		if last != nil && last.Entry.Move.If != nil && !c.policyPlays(place{r.number, seat.ID}) {
-			person = c.madeBy(r, last.Entry).Person
-		}
-		c.mu.Unlock()
-		if person == "" || t.Plan.Outcome != terms.Open {
-			continue
-		}
-		// Both lists are in the order of the terms' ids.
-		asked := slices.EqualFunc(last.Entry.Move.If.All, changes, func(x terms.Condition, s terms.Setting) bool {
-			return x.Test.Term == s.Term && x.Test.Values[0].Equal(s.Value)
-		})
-		if position, _ := t.State.PositionOf(t.Plan.ID, seat.ID); asked && position == terms.Absent {
-			m := terms.Move{Verb: terms.VerbConsent, Plan: t.Plan.ID, Version: t.Plan.Version}
-			_ = c.move(ctx, r, seat.ID, person, m)
-		}
-	}
 }
 
 // draft stores the values that a student tries. Everybody at the seat sees them. So a student

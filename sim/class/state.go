@@ -69,12 +69,15 @@ type seat struct {
 	Hand    string                // the person who has a question for the lecturer
 	Policy  bool                  // the lecturer lets the computer play the seat by a policy
 	Moves   map[uint64]moveOrigin // who made each move of the capital, by the number of the move
+
+	Unrecorded *terms.Move `json:",omitempty"` // the students' last vote or proposal, if they were told that it was not recorded
 }
 
 // moveOrigin says who made a move, and when.
 type moveOrigin struct {
 	Person string // "" if no student made the move
 	At     int    // how many seconds the rooms had talked at that time
+	Closer closer `json:",omitempty"` // for a move that closes a vote; "" in a class of 0.19.0 or earlier
 }
 
 // seatAt returns the state of a seat. If there is none yet, seatAt adds it.

@@ -19,7 +19,10 @@ func (c *Class) textIn(r *room, t *workbench.Table) *Text {
 	x := &Text{Room: r.number, Version: v.Version, State: fmt.Sprintf("Version %d", v.Version),
 		Rule: "Voting rule: " + c.words.Rule(stage.Rule) + ".", Headline: t.Now.Headline, Reason: t.Now.Reason,
 		Parties: slices.Clone(t.Now.Parties), Rows: c.rows(v.Terms, nil), Open: v.Outcome == terms.Open, Signed: v.Outcome == terms.Adopted, Cited: []string{},
-		Abstain: stage.Rule.Kind != terms.RuleUnanimous && stage.Rule.Kind != terms.RuleConsentOf, Changed: c.changes(t), Vetoes: vetoHolders(t)}
+		Abstain: stage.Rule.Kind != terms.RuleUnanimous && stage.Rule.Kind != terms.RuleConsentOf, Changed: c.changes(t)}
+	if x.Open {
+		x.Vetoes = vetoHolders(t)
+	}
 	x.Title = x.State + ", by " + c.player(lastProposal(t).Move.Capital, c.computerMade(r, lastProposal(t)))
 	if stage.Silence == terms.SilenceConsent && v.Closes != 0 {
 		x.Rule += " Silence will count as consent."
@@ -30,14 +33,21 @@ func (c *Class) textIn(r *room, t *workbench.Table) *Text {
 	switch {
 	case x.Signed:
 		x.State, x.Result = "Signed", "Signed after "+c.timeOfLastMove(r, t)+"."
-	case v.Outcome == terms.Vetoed:
+	case v.Outcome == terms.Vetoed, !x.Open && len(vetoers(t)) > 0:
 		x.State, x.Result = "Vetoed", "Vetoed after "+c.timeOfLastMove(r, t)+"."
 	case !x.Open:
 		x.State, x.Result = "No agreement", "No agreement after "+c.timeOfLastMove(r, t)+"."
 	case c.state.Phase == Over && !c.state.Ended: // the record keeps the vote open for more time: see closeVotes
 		x.State, x.Result, x.Open = "No agreement", "No agreement after "+text.Count(max(1, c.elapsed()/60), "minute")+".", false
 	}
+	if v.Outcome != terms.Open {
+		x.Reason = "" // it would name the deadline or the capital that stands in for the teacher
+	}
 	c.addAnswers(r, x, t)
+	c.addFaults(r, x, t)
+	if x.Reason == "" && v.Outcome != terms.Open && !x.Signed {
+		x.Reason = c.absences(x, t)
+	}
 	return x
 }
 
@@ -60,37 +70,6 @@ func (c *Class) changes(t *workbench.Table) map[string]string {
 		}
 	}
 	return changed
-}
-
-// vetoHolders returns the capitals that can each stop the open text alone. If all can, it returns
-// none: the pages speak of a veto only where the rule gives some a stronger no than others.
-func vetoHolders(t *workbench.Table) (ids []string) {
-	for _, p := range t.Now.Parties {
-		if t.Plan.Outcome == terms.Open && t.State.MayVeto(t.Plan.ID, p.ID) {
-			ids = append(ids, p.ID)
-		}
-	}
-	if tally := &t.Plan.Tally; len(ids) == len(tally.Consent)+len(tally.Object)+len(tally.Abstain)+len(tally.Absent) {
-		return nil
-	}
-	return ids
-}
-
-// vetoers returns the capitals whose no is a veto, in the file's order. After the vote, a no is a
-// veto only if the text would have passed without it.
-func vetoers(t *workbench.Table) (ids []string) {
-	holders := vetoHolders(t)
-	for _, why := range t.Plan.Because {
-		if t.Plan.Outcome == terms.Vetoed && why.Kind == terms.ReasonVeto {
-			holders = append(holders, why.Capitals...)
-		}
-	}
-	for _, p := range t.Now.Parties {
-		if p.Symbol == workbench.No && slices.Contains(holders, p.ID) {
-			ids = append(ids, p.ID)
-		}
-	}
-	return ids
 }
 
 // answerIn returns the answer that a move gives, and false if the move is no answer.
@@ -187,6 +166,26 @@ func (c *Class) addAnswers(r *room, x *Text, t *workbench.Table) {
 			break
 		}
 	}
+}
+
+// absences says who has abstained from a closed vote, and who has no answer in it. It leaves out the
+// capitals that a fault has kept out.
+func (c *Class) absences(x *Text, t *workbench.Table) string {
+	var absent, said []string
+	for _, p := range x.Parties {
+		if fault := x.Faults[p.ID]; p.Symbol == workbench.None && isUnanswered(t, p) && (fault == "" || fault == "unknown") {
+			absent = append(absent, p.ID)
+		}
+	}
+	if ids := t.Plan.Tally.Abstain; len(ids) > 0 {
+		said = append(said, c.players(ids, x.byComputer)+agree(ids, " abstains.", " abstain."))
+	}
+	if len(absent) > 0 && x.Faults != nil {
+		said = append(said, c.words.List(absent)+agree(absent, " has", " have")+" no vote recorded on this version.")
+	} else if len(absent) > 0 {
+		said = append(said, c.words.List(absent)+" did not vote on this version.")
+	}
+	return strings.Join(said, " ")
 }
 
 // byComputer reports whether the computer has given a capital's answer to the text.

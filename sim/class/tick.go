@@ -2,7 +2,6 @@ package class
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"time"
 
@@ -80,29 +79,4 @@ func objection(state *terms.State, id string, v *terms.PlanView, citing ...strin
 		m.Verb = terms.VerbVeto
 	}
 	return m
-}
-
-// move stores who makes a move and when, and then makes the move. person is "" if no student makes
-// it. The caller holds r.moving.
-func (c *Class) move(ctx context.Context, r *room, capital, person string, m terms.Move) error {
-	elapsed, number := 0, r.table("").State.LastNumber(capital)+1
-	err := c.change(func(s *state) error {
-		elapsed = c.elapsed()
-		s.seatAt(place{r.number, capital}).Moves[number] = moveOrigin{person, elapsed}
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	x := incident{Kind: notRecorded, Capitals: []string{capital}, Move: m, Person: person, Down: r.node(capital) == nil}
-	x.Move.Capital, x.Move.Number, x.Move.Draft = capital, number, nil
-	err = r.submit(ctx, capital, m, elapsed)
-	var why *refused
-	if errors.As(err, &why) && why.Status == 503 && m.Verb != terms.VerbClock && m.Verb != terms.VerbCall && (x.Down || ctx.Err() == nil) {
-		_ = c.change(func(*state) error { // the sender has its error anyway
-			c.addIncident(r, x)
-			return nil
-		})
-	}
-	return err
 }

@@ -85,13 +85,23 @@ func answerOf(t *workbench.Table, capital string) *workbench.Event {
 
 // story returns the moves in a room as sentences. The caller holds c.mu.
 func (c *Class) story(r *room, t *workbench.Table) []Message {
-	all := []Message{}
+	all, holders, vetoing := []Message{}, vetoHolders(t), vetoers(t)
 	for _, x := range t.Story {
 		m := &x.Entry.Move
 		said := Message{Minute: c.madeBy(r, x.Entry).At / 60, Text: x.Story, Symbol: x.Symbol, Seat: m.Capital, verb: m.Verb}
 		if m.Verb == terms.VerbClock || m.Verb == terms.VerbCall {
 			said.Seat = "" // the lecturer or the clock closes a vote
+			if hasEvent(x.Entry, terms.EventDecided, terms.EventStagePassed) {
+				said.Text, _ = c.closingWords(r, x.Entry)
+			}
 		} else if a, is := c.answerIn(m); is {
+			isVeto := m.Verb == terms.VerbVeto && slices.Contains(holders, m.Capital)
+			if last := answerOf(t, m.Capital); last != nil && last.Entry == x.Entry { // the answer still counts
+				isVeto = slices.Contains(vetoing, m.Capital) && !isNotYet(m)
+			}
+			if isVeto {
+				a.Kind = "veto"
+			}
 			said.Computer = c.byComputer(r, &x)
 			said.Text = c.player(m.Capital, said.Computer) + " " + a.words(false) + "."
 		} else if said.Computer = c.computerMade(r, x.Entry); said.Computer {
@@ -192,6 +202,9 @@ func (c *Class) seatState(key string) any {
 	}
 	r, here, p := c.rooms[who.Room-1], c.state.seatAt(who.place), c.party(who.Seat)
 	t := r.table(who.Seat)
+	if c.state.Phase == Over { // the result must be the true one, also where a node has missed it
+		t = r.table("")
+	}
 	s.Seat = &Name{who.Seat, c.words.Name(who.Seat)}
 	s.Others = slices.DeleteFunc(c.state.peopleAt(who.place), func(x string) bool { return x == who.Name })
 	s.Pen, s.PenAsked, s.Hand = here.Pen, here.Asked, here.Hand != ""
@@ -207,8 +220,9 @@ func (c *Class) seatState(key string) any {
 	s.Capitals, s.NotesOn, s.Notes = c.seats, c.state.NotesOn, c.notes(who.Room, who.Seat)
 	s.News = slices.DeleteFunc(slices.Clone(c.state.News), func(n News) bool { return !n.Sent || !isFor(n.To, who.place) })
 	slices.SortStableFunc(s.News, func(a, b News) int { return a.Number - b.Number })
-	if r.node(who.Seat) == nil {
-		s.Machine = c.words.Whose(s.Seat.ID) + " node is down. You cannot vote or make proposals until it restarts."
+	s.Machine = c.outageNotice(r, who.Seat)
+	if x := c.promiseOf(r, t, who.Seat); x != nil && s.Text.Open && !c.state.Ended {
+		s.AcceptIf = c.promiseWords(x, t.Plan.Terms)
 	}
 	return s
 }

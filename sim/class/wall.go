@@ -6,6 +6,7 @@ import (
 	"net"
 	"net/http"
 	"slices"
+	"strings"
 
 	"github.com/parley-sim/parley/sim/class/web"
 	"github.com/parley-sim/parley/sim/report/text"
@@ -44,7 +45,7 @@ func (c *Class) wallPages(ctx context.Context, mux *http.ServeMux, public bool) 
 func (c *Class) wallState() *WallState {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	s, yes, no := &WallState{Overview: c.overview()}, 0, 0
+	s, yes, no, lost := &WallState{Overview: c.overview()}, 0, 0, 0
 	for _, r := range c.playingRooms() {
 		x := c.textIn(r, r.table(""))
 		refusals := slices.DeleteFunc(slices.Clone(x.Parties), func(p workbench.Party) bool { return p.Symbol != workbench.No })
@@ -57,6 +58,9 @@ func (c *Class) wallState() *WallState {
 				x.Reason = "" // then the page shows the reason of each party beside its name
 			}
 		}
+		if x.Lost != "" {
+			lost++
+		}
 		switch {
 		case x.Signed:
 			yes++
@@ -68,6 +72,9 @@ func (c *Class) wallState() *WallState {
 	s.Headline = roomsSigned(yes, len(s.Rooms))
 	if no > 0 {
 		s.Reason = "The plan faces an objection or has failed in " + text.Count(no, "room") + "."
+	}
+	if lost > 0 {
+		s.Reason = strings.TrimSpace(s.Reason + " A vote was lost to a fault in " + text.Count(lost, "room") + ".")
 	}
 	return s
 }

@@ -20,9 +20,10 @@ export class Table {
     this.headline = h("p.sr", { "aria-live": "polite" });
     this.parties = new Part(h("div"), (answers) => drawParties(answers));
     this.computer = h("p");
+    this.promise = h("p.unsure", { role: "status" });
     this.terms = new Terms((term, value) => this.press(term, value), "Tap a value to draft your own version.");
     this.el = h("fieldset", {}, this.worth.el, h("section.card.terms", { "aria-labelledby": "table" }, h("h2", { id: "table" }, h("span", {}, "Proposed"), " ", this.from),
-      this.headline, this.terms.list, this.parties.el, this.computer, this.terms.legend));
+      this.headline, this.terms.list, this.parties.el, this.promise, this.computer, this.terms.legend));
     this.acts = new Part(h("fieldset.acts"), (what) => this.drawActs(what));
   }
 
@@ -84,8 +85,11 @@ export class Table {
     this.worth.show(sheet ? { ...sheet, points, name: seat.name, drafting: points !== sheet.points } : null);
     setText(this.from, text.title);
     setText(this.headline, text.headline);
-    const parties = text.parties.map((p) => ({ ...p, veto: text.vetoes?.includes(p.id) }));
-    this.parties.show({ rule: text.rule, parties: parties.map((p) => (p.id === seat.id && !computer ? { ...p, name: "you", word: text.answers?.[p.id]?.yours ?? p.word } : p)) });
+    const parties = text.parties.map((p) => ({ ...p, veto: text.vetoes?.includes(p.id), fault: text.faults?.[p.id] }));
+    this.parties.show({ rule: text.rule, parties: parties.map((p) => (p.id === seat.id && !computer ? { ...p, name: "you", word: text.answers?.[p.id]?.yours ?? p.word } : p)),
+      faults: parties.filter((p) => p.fault && p.fault !== "unknown" && p.fault !== "lost").map((p) => `${p.name}: ${p.word}.`), lost: text.lost });
+    this.promise.hidden = !state.acceptIf;
+    setText(this.promise, state.acceptIf ?? "");
     this.computer.hidden = !computer;
     setText(this.computer, `The computer has voted for ${seat.name}.`);
     const rows = text.rows.map((row) => (row.term in values ? { ...row, now: values[row.term], was: row.now } : row));
@@ -199,7 +203,7 @@ export class Table {
       yes.disabled = !Object.keys(values).length;
     };
     draw();
-    const question = this.ask("What must change before you accept?", h("div.terms", {}, terms.list), h("p.sub", {}, "You accept automatically if the plan is amended to exactly these terms before the vote closes."), yes);
+    const question = this.ask("What must change before you accept?", h("div.terms", {}, terms.list), h("p.sub", {}, "You accept automatically if the plan is amended to exactly these terms before the vote closes, also in several steps. Your next vote or proposal cancels this."), yes);
   }
 
   sayNo() {
@@ -226,8 +230,10 @@ function drawWorth(sheet) {
 }
 
 /** drawParties lists the parties with their signs, and below them all refusals and conditions. */
-function drawParties({ rule, parties }) {
-  const reasons = parties.filter((p) => p.sign === "no" || p.sign === "unsure");
-  return [h("ul.parties", {}, parties.map((p) => h("li", {}, sign(p.sign), p.name, p.veto && h("small.veto", {}, "veto"), reasons.includes(p) ? null : h("span.sr", {}, ` ${p.word}`)))),
-    reasons.map((p) => h(`p.${p.sign}`, {}, `${p.name[0].toUpperCase()}${p.name.slice(1)} ${p.word}`)), h("p.sub", {}, rule)];
+function drawParties({ rule, parties, faults, lost }) {
+  const isOut = (p) => p.fault && p.fault !== "lost";
+  const reasons = parties.filter((p) => p.sign === "no" || p.sign === "unsure" && !isOut(p));
+  return [h("ul.parties", {}, parties.map((p) => h("li", {}, sign(p.sign), p.name, p.veto && h("small.veto", {}, p.name === "you" ? "(have a veto)" : "(has a veto)"), reasons.includes(p) ? null : h("span.sr", {}, ` ${p.word}`)))),
+    reasons.map((p) => h(`p.${p.sign}`, {}, `${p.name[0].toUpperCase()}${p.name.slice(1)} ${p.word}`)),
+    faults.length > 0 && h("p", {}, faults.join(" ")), lost && h("p", {}, lost), h("p.sub", {}, rule)];
 }

@@ -15,6 +15,8 @@ const ROWS = 12; // more rooms stand in several columns, without the names of th
 // For each answer, the words after the number of parties that gave it: for one party, and for more.
 const COUNTED = {
   no: ["also says no", "also say no"], yes: ["accepts", "accept"], unsure: ["accepts if …", "accept if …"], abstain: ["abstains", "abstain"], none: ["has not voted", "have not voted"],
+  // By the values of Text.Faults.
+  unknown: ["has no vote recorded", "have no vote recorded"], lost: ["vote was lost", "votes were lost"], down: ["with its node down", "with their nodes down"], "no-quorum": ["cut off from a quorum", "cut off from a quorum"],
 };
 
 class Wall {
@@ -77,13 +79,14 @@ class Wall {
     return h("section.lobby", {}, code(qr), h("div", {}, h("p", {}, address.startsWith("127.") ? "Only on this laptop:" : "Scan, or open", h("br"), h("b", {}, address)), this.headline, here));
   }
 
-  text({ room, several, headline, reason, result, title, rule, veto, rows, cited, parties, answers = {} }) {
+  text({ room, several, headline, reason, result, title, rule, veto, rows, cited, parties, answers = {}, faults = {}, lost }) {
     setText(this.headline, headline);
     const many = parties.length > FEW;
     const kind = (p) => answers[p.id]?.kind;
     const named = many ? parties.filter((p) => p.sign === "no").sort((a, b) => (kind(b) === "veto") - (kind(a) === "veto")).slice(0, FEW - 1) : parties;
+    const group = (p) => (kind(p) === "abstain" ? "abstain" : !kind(p) && p.sign !== "yes" && faults[p.id] || p.sign);
     const others = Object.entries(COUNTED).flatMap(([answer, [one, more]]) => {
-      const same = parties.filter((p) => !named.includes(p) && (kind(p) === "abstain" ? "abstain" : p.sign) === answer);
+      const same = parties.filter((p) => !named.includes(p) && group(p) === answer);
       return same.length ? { sign: same[0].sign, name: String(same.length), word: same.length > 1 ? more : one } : [];
     });
     // Each reason is beside its party, unless there is a text below the headline or little room.
@@ -93,7 +96,7 @@ class Wall {
       return kind(p) === "no" && !answers[p.id].still && answers[p.id].ground || p.word;
     };
     return h("section.text", {}, h("header", {}, h("p.quiet", {}, several ? `Room ${room} · ${title}` : title, h("br"), rule, veto && [h("br"), veto]), this.clock.el),
-      h("div.why", {}, this.headline, h("p", {}, result || reason)),
+      h("div.why", {}, this.headline, h("p", {}, [result || reason, lost].filter(Boolean).join(" "))),
       h(rows.length > 4 ? "dl.terms.many" : "dl.terms", {}, rows.map((row) => h(cited.includes(row.term) ? "div.cited" : "div", {}, h("dt", {}, row.title), h("dd", {}, valueOf(row) || "–")))),
       h("ul.seats", {}, [...named.map((p) => (p.sign === "no" ? { ...p, word: refusal(p) } : p)), ...others]
         .map((p) => h(`li.${p.sign || "none"}`, {}, sign(p.sign), h("span", {}, h("b", {}, p.name), h("span.word", {}, p.word))))));

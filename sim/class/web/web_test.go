@@ -233,7 +233,7 @@ func testNewText(_ *testing.T, s *fakeServer, p *browser.Tab) {
 		text["changed"], text["vetoes"] = object{"length": "30 days"}, []any{"north"}
 	})
 	p.Await(`[...document.querySelectorAll(".changed small")][0]?.textContent === " changed, was 30 days" && document.querySelectorAll(".changed").length === 1`)
-	p.Await(`[...document.querySelectorAll(".veto")].map((e) => e.parentElement.textContent.includes("North")).join() === "true"`)
+	p.Await(`[...document.querySelectorAll(".veto")].map((e) => e.parentElement.textContent.includes("North(has a veto)")).join() === "true"`)
 }
 
 // testTrying checks that a student without the pen can try values before the talk, and sees what

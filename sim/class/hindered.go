@@ -1,0 +1,222 @@
+package class
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/workbench"
+)
+
+// This file finds the capitals that a fault has kept out of a vote, so that no page tells the fault
+// as their choice.
+
+// hindrance is what faults have done to a capital in the vote on a room's last text.
+type hindrance struct {
+	capital string
+	outage  outage    // if it has no answer: the outage when the vote closed or, in an open vote, now
+	lost    *incident // its last vote, if that was not recorded; private until the class has ended
+}
+
+// closingOf returns the event that has closed the vote on the last text, or nil while it is open.
+func closingOf(t *workbench.Table) *workbench.Event {
+	if t.Plan.Outcome == terms.Open {
+		return nil
+	}
+	for i := range slices.Backward(t.Story) {
+		if hasEvent(t.Story[i].Entry, terms.EventDecided) {
+			return &t.Story[i]
+		}
+	}
+	return nil
+}
+
+// hasEvent reports whether a move has caused an event of one of these kinds.
+func hasEvent(e *terms.Entry, kinds ...terms.EventKind) bool {
+	return slices.ContainsFunc(e.Result.Events, func(x terms.Event) bool { return slices.Contains(kinds, x.Kind) })
+}
+
+// isUnanswered reports whether the present stage has asked a party, and has no answer from it.
+func isUnanswered(t *workbench.Table, p workbench.Party) bool {
+	tally := &t.Plan.Tally
+	asked := slices.Contains(slices.Concat(tally.Consent, tally.Object, tally.Abstain, tally.Absent), p.ID)
+	return asked && (p.Symbol == workbench.None || p.Symbol == workbench.Unsure && answerOf(t, p.ID) == nil)
+}
+
+// hadFaults reports whether a node of a room has crashed, a link was cut, or a move was not
+// recorded. The caller holds c.mu.
+func (c *Class) hadFaults(r *room) bool {
+	return slices.ContainsFunc(c.state.Incidents, func(x incident) bool {
+		return x.Room == r.number && x.Kind != elected && x.Kind != continued
+	})
+}
+
+// lostVote returns a capital's last vote that was not recorded, unless a later move has replaced it.
+// Without an answer that still counts, the vote must have been cast since the last text was
+// proposed, although the phone may have shown an earlier one. The caller holds c.mu.
+func (c *Class) lostVote(r *room, t *workbench.Table, capital string) *incident {
+	since := lastProposal(t)
+	if last := answerOf(t, capital); last != nil {
+		since = last.Entry
+	}
+	for _, x := range slices.Backward(c.state.incidentsIn(r.number)) {
+		isVote := x.Kind == notRecorded && x.Move.Capital == capital && x.Move.IsAnswer()
+		if isVote && x.After >= since.Result.Sequence && !c.recordedLate(r, &x) {
+			return &x
+		}
+	}
+	return nil
+}
+
+// hindrances returns the parties that a fault has kept out of the vote on the last text, in the
+// file's order. The caller holds c.mu.
+func (c *Class) hindrances(r *room, t *workbench.Table) (all []hindrance) {
+	if !c.hadFaults(r) {
+		return nil
+	}
+	outages := r.outages()
+	if closing := closingOf(t); closing != nil {
+		outages = c.outagesBefore(r, closing.Entry.Result.Sequence)
+	}
+	for _, p := range t.Now.Parties {
+		h := hindrance{capital: p.ID, lost: c.lostVote(r, t, p.ID)}
+		if isUnanswered(t, p) {
+			h.outage = outages[p.ID]
+		}
+		if h.outage != "" || h.lost != nil {
+			all = append(all, h)
+		}
+	}
+	return all
+}
+
+// addFaults rewords a text for a room that has had faults. Until the class has ended, the words are
+// the same whether or not a capital has tried to vote. The caller holds c.mu.
+func (c *Class) addFaults(r *room, x *Text, t *workbench.Table) {
+	if !c.hadFaults(r) {
+		return
+	}
+	x.Faults = map[string]string{}
+	hindered := map[string]hindrance{}
+	for _, h := range c.hindrances(r, t) {
+		hindered[h.capital] = h
+	}
+	isClosed := t.Plan.Outcome != terms.Open
+	var lost []string
+	for i := range x.Parties {
+		p, h := &x.Parties[i], hindered[x.Parties[i].ID]
+		switch {
+		case h.lost != nil && c.state.Ended:
+			lost, x.Faults[p.ID] = append(lost, p.ID), "lost"
+			if p.Symbol == workbench.None {
+				p.Word = "its vote was lost to a fault"
+			} else {
+				p.Word += "; its last vote was lost to a fault"
+			}
+		case h.outage != "" && p.Symbol == workbench.None:
+			p.Word, x.Faults[p.ID] = "its node "+h.outage.words(isClosed), string(h.outage)
+		case h.outage != "":
+			p.Word, x.Faults[p.ID] = "its node "+h.outage.words(isClosed)+"; silence counts as consent", string(h.outage)
+		case p.Symbol == workbench.None && isUnanswered(t, *p):
+			p.Word, x.Faults[p.ID] = "has no vote recorded", "unknown"
+		}
+	}
+	if len(lost) > 0 {
+		x.Lost = agree(lost, "The last vote of ", "The last votes of ") + c.words.Amid(lost) + agree(lost, " was", " were") + " lost to a fault."
+	}
+	has := func(symbols ...workbench.Symbol) bool {
+		return slices.ContainsFunc(x.Parties, func(p workbench.Party) bool { return slices.Contains(symbols, p.Symbol) })
+	}
+	switch {
+	case x.Signed, has(workbench.No):
+	case isClosed && len(x.Faults) > 0:
+		x.Headline = "Too few yes votes were recorded."
+	case !isClosed && !has(workbench.Yes, workbench.Unsure):
+		x.Headline = "No vote is recorded yet."
+	}
+}
+
+// hindranceWords says in sentences what faults have done to some capitals. The caller holds c.mu.
+func (c *Class) hindranceWords(t *workbench.Table, all []hindrance) string {
+	var lost, stale []string
+	computer, out := map[string]bool{}, map[outage][]string{}
+	for _, h := range all {
+		switch {
+		case h.lost == nil:
+			out[h.outage] = append(out[h.outage], h.capital)
+			continue
+		case h.lost.Move.Version == t.Plan.Version:
+			lost = append(lost, h.capital)
+		default:
+			stale = append(stale, h.capital)
+		}
+		computer[h.capital] = h.lost.Person == ""
+	}
+	var said []string
+	for i, ids := range [][]string{lost, stale} {
+		if len(ids) > 0 {
+			said = append(said, c.players(ids, func(id string) bool { return computer[id] })+
+				[]string{" voted on the last version", " voted"}[i]+", but the "+agree(ids, "vote was", "votes were")+" not recorded.")
+		}
+	}
+	for _, why := range []outage{nodeDown, noQuorum} {
+		if ids := out[why]; len(ids) > 0 {
+			state := why.words(true)
+			if len(ids) > 1 && why == nodeDown {
+				state = "were down"
+			}
+			said = append(said, c.words.List(ids)+" had no vote recorded, and "+agree(ids, "its node ", "their nodes ")+state+" at the end of the vote.")
+		}
+	}
+	return strings.Join(said, " ")
+}
+
+// positionsIn returns the ballot of the present stage, and the position of each of its voters.
+func positionsIn(t *workbench.Table) (*terms.Ballot, []terms.Position) {
+	ballot, tally := t.State.BallotOf(&t.Plan, t.Plan.Stage), &t.Plan.Tally
+	var positions []terms.Position
+	for _, voter := range ballot.Voters() {
+		position := terms.Absent
+		switch {
+		case slices.Contains(tally.Consent, voter.ID):
+			position = terms.Consent
+		case slices.Contains(tally.Object, voter.ID):
+			position = terms.Object
+		case slices.Contains(tally.Abstain, voter.ID):
+			position = terms.Abstain
+		}
+		positions = append(positions, position)
+	}
+	return ballot, positions
+}
+
+// passesWith reports whether the present stage would pass if some capitals had another position.
+func passesWith(t *workbench.Table, capitals []string, position terms.Position) bool {
+	ballot, positions := positionsIn(t)
+	for i, voter := range ballot.Voters() {
+		if slices.Contains(capitals, voter.ID) {
+			positions[i] = position
+		}
+	}
+	return ballot.Wins(positions)
+}
+
+// couldHaveDecided reports whether the faults may explain how a vote has ended. They do not explain
+// a text that fails on the answers of the other capitals, or that passes on them.
+func couldHaveDecided(t *workbench.Table, all []hindrance) bool {
+	var willing, opposed []string
+	closing := closingOf(t)
+	for _, h := range all {
+		if h.outage == "" && closing != nil && h.lost.After >= closing.Entry.Result.Sequence {
+			continue // its vote would have come too late anyway
+		}
+		willing = append(willing, h.capital)
+		if h.lost == nil || h.lost.Move.Verb != terms.VerbConsent {
+			opposed = append(opposed, h.capital)
+		}
+	}
+	if t.Plan.Outcome == terms.Adopted {
+		return len(opposed) > 0 && !passesWith(t, opposed, terms.Object)
+	}
+	return len(willing) > 0 && passesWith(t, slices.Concat(willing, t.Plan.Tally.Absent), terms.Consent)
+}
