@@ -88,11 +88,21 @@ func differingPairs(all []*pair) []*pair {
 		switch {
 		case p.change != account.Unchanged:
 			changed = append(changed, p)
-		case overview.EndingOf(a) != overview.EndingOf(b):
+		case overview.EndingOf(a) != overview.EndingOf(b), haveOtherLengths(a.View, b.View):
 			others = append(others, p)
 		}
 	}
 	return append(changed, others...)
+}
+
+// haveOtherLengths reports whether two agreements that are in force last differently long, and not only because of a delay.
+func haveOtherLengths(a, b *terms.PlanView) bool {
+	x, y := a.Agreement, b.Agreement
+	if x == nil || y == nil || x.Status != terms.InForce || y.Status != terms.InForce {
+		return false
+	}
+	isOnlyDelayed := x.Until.Sub(x.Since) == y.Until.Sub(y.Since) || x.Extensions != y.Extensions
+	return x.Until != y.Until && !isOnlyDelayed
 }
 
 // end returns the account of the plan in one run. A plan that the scenario lacks was never proposed.
@@ -222,6 +232,10 @@ func (p *pair) detail(own, other *terms.PlanView, w report.Words) string {
 		return " after it began on " + moment(a.Since, w)
 	case p.change == account.ChangedBound:
 		return w.WhoIsBound(own, other)
+	case haveOtherLengths(own, other) && a.Until == 0:
+		return " with no end date"
+	case haveOtherLengths(own, other):
+		return " until " + w.Until(a.Until)
 	}
 	return ""
 }

@@ -44,11 +44,11 @@ func TestComparisons(t *testing.T) {
 	}{
 		"another rule": {twoThirds, strings.Replace(twoThirds, "2/3", "majority", 1), []string{
 			"truce lapses on day 4 in a, but is adopted on day 2 in b.",
-			"Both runs record the same moves. The runs part on day 2, when truce is adopted in b, after Cairo's consent."}},
+			"The capitals make the same moves. The runs part on day 2, when truce is adopted in b, after Cairo's consent."}},
 		"a plan that requires another": {corridorPackage, majority, []string{
 			"2 of 3 plans end differently.", "Plan | a | b",
 			"corridor | rejected on day 5 | adopted on day 3", "border | adopted, but cannot start | in force from day 9",
-			"Both runs record the same moves. The runs part on day 3, when corridor is adopted in b, after Elm's objection."}},
+			"The capitals make the same moves. The runs part on day 3, when corridor is adopted in b, after Elm's objection."}},
 		"a fault, and a difference that does not matter": {vetoed,
 			strings.Replace(vetoed, "day 1 06:00", "day 1 07:00", 1) + "  - {at: day 8 10:00, isolate: ash}\n", []string{
 				"1 of 3 plans ends differently: border is vetoed on day 11 in a, but is adopted on day 11 in b.",
@@ -56,10 +56,13 @@ func TestComparisons(t *testing.T) {
 		"a later deadline": {twoThirds + "  - {at: day 5, consent: truce, by: delhi}\n",
 			strings.Replace(twoThirds, "3d", "5d", 1) + "  - {at: day 5, consent: truce, by: delhi}\n", []string{
 				"truce lapses on day 4 in a, but is adopted on day 5 in b.",
-				"Both runs record the same moves. The runs part on day 1, when the vote on truce opens with the deadline day 4 in a, and the deadline day 6 in b."}},
+				"The capitals make the same moves. The runs part on day 1, when the vote on truce opens with the deadline day 4 in a, and the deadline day 6 in b."}},
 		"other terms": {majority, strings.Replace(majority, "road: coast", "road: hills", 1), []string{
 			"1 of 3 plans ends differently: corridor is in force from day 3 (road: coast) in a, but is in force from day 3 (road: hills) in b.",
 			"The runs part on day 2, with Ash's proposal of corridor, which has other content in b."}},
+		"a longer agreement": {strings.Replace(majority, "wheat}", "wheat}, lasts: 40d", 1), strings.Replace(majority, "wheat}", "wheat}, lasts: 400d", 1), []string{
+			"1 of 3 plans ends differently: aid is in force from day 1, 06:00 until day 41, 06:00 in a, but is in force from day 1, 06:00 until day 401, 06:00 in b.",
+			"The runs part on day 1, with Ash's proposal of aid, which has other content in b."}},
 		"a later move": {corridorPackage, strings.Replace(corridorPackage, "day 1 06:00", "day 1 07:00", 1), []string{
 			"All 3 plans end the same way in both runs.",
 			"The runs part on day 1, 06:00, when Birch's consent to aid is recorded in a. In b, that happens on day 1, 07:00."}},

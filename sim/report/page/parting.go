@@ -46,7 +46,8 @@ func partingOf(sides [2]*side, plans []*pair, withFaults bool) parting {
 	for run, s := range sides {
 		all[run] = recorded(s.Report.Record, run)
 	}
-	hasSameMoves := firstUnmatched(onlyMoves(all[0]), onlyMoves(all[1])) == nil
+	isAllRecorded := !sides[0].hasHinderedMoves() && !sides[1].hasHinderedMoves()
+	hasSameMoves := isAllRecorded && firstUnmatched(onlyMoves(all[0]), onlyMoves(all[1])) == nil
 	if len(plans) > 0 {
 		for run := range sides {
 			all[run] = concerning(all[run], plans)
@@ -65,13 +66,19 @@ func partingOf(sides [2]*side, plans []*pair, withFaults bool) parting {
 	other := counterpartOf(first, all)
 	p := parting{Parting: tellParting(sides, first, other)}
 	if hasSameMoves && first.fault == nil {
-		p.Parting = "Both runs record the same moves. " + p.Parting
+		p.Parting = "The capitals make the same moves. " + p.Parting
 	}
 	p.pointAt(first)
 	if other != nil && other.at == first.at {
 		p.pointAt(other)
 	}
 	return p
+}
+
+// hasHinderedMoves reports whether the record can lack a move that a capital made, or have it at a later time.
+func (s *side) hasHinderedMoves() bool {
+	isHindered := func(it sim.Item) bool { return it.Kind == sim.ItemWaiting || it.Kind == sim.ItemDropped }
+	return slices.ContainsFunc(s.Report.Timeline, isHindered)
 }
 
 func (p *parting) pointAt(x *occurrence) {
