@@ -10,8 +10,8 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/explain/account"
 	"github.com/parley-sim/parley/sim/internal/testing/depth"
-	"github.com/parley-sim/parley/sim/report"
 )
 
 // The oracle in this file reads only scripts and records. It does not use package account.
@@ -195,14 +195,15 @@ func TestPerhapsExactlyIfAnAnswerWithoutAChanceCouldHaveMattered(t *testing.T) {
 	for _, seed := range depth.Seeds(uint64(300), 100, 244) {
 		x := newAmendedTalks(seed)
 		played, faultless := playText(t, x.withFaults()), playDirect(t, x.text)
-		for i, p := range report.Plans(&report.Run{Scenario: played.Scenario, Report: played}) {
-			if p.DecidedBy == report.DecidedByFault { // the two runs differ, so there is no doubt
+		for _, p := range account.Of(played) {
+			if p.Cause == account.Fault { // the two runs differ, so there is no doubt
 				continue
 			}
+			i := slices.IndexFunc(played.Plans, func(v terms.PlanView) bool { return v.ID == p.View.ID })
 			want := x.couldDiffer(t, played, faultless, i)
 			counts[want]++
-			if got := p.DecidedBy == report.DecidedMaybeByFault; got != want {
-				t.Errorf("seed %d: %s is decided by %s, but the oracle says perhaps = %t:\n%s", seed, p.ID, p.DecidedBy, want, x.withFaults())
+			if got := p.Cause == account.MaybeFault; got != want {
+				t.Errorf("seed %d: %s is decided by %s, but the oracle says perhaps = %t:\n%s", seed, p.View.ID, p.Cause, want, x.withFaults())
 			}
 		}
 	}
