@@ -54,7 +54,7 @@ func TestOnlyAnEarlierEndIsCalledSooner(t *testing.T) {
 		}
 	}
 	endsLater := func(f *stress.Finding) bool {
-		return f.For == 11*terms.Day && strings.Contains(r.Sentence(f), "is extended less often")
+		return f.For == 11*terms.Day && strings.Contains(r.Sentence(f), "is not extended")
 	}
 	if sooner == 0 || !slices.ContainsFunc(r.Findings, endsLater) {
 		t.Errorf("want faults that end the truce sooner, and a longer one that does not:\n%s", shortText(r))

@@ -100,3 +100,21 @@ func checkCause(t *testing.T, where, effect string, deciding []account.Hindrance
 		}
 	}
 }
+
+// C's consent would have adopted the plan as well, but B's did.
+func TestTheFirstTableHasTheMoveThatAdoptedThePlan(t *testing.T) {
+	r, _ := stressed(t, `format: 2
+capitals: [a, b, c]
+procedure: {rule: majority, window: 3d}
+plans: {truce: {terms: {buffer: 20 km}, lasts: 5d}}
+script:
+  - {at: day 1, propose: truce, by: a}
+  - {at: day 2, consent: truce, by: b}
+  - {at: day 3, consent: truce, by: c}
+  - {at: day 5, extend: truce, for: 10d, by: [a, b]}
+`, quickly)
+	table, others, _ := strings.Cut(report.Clean(shortText(r)), "To see this run")
+	wantText(t, table, "B's consent day 2")
+	wantText(t, table, "C's consent day 3, after adoption")
+	wantText(t, others, "not extended")
+}

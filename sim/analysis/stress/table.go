@@ -170,6 +170,8 @@ func (c Change) state() string {
 		return "never in force"
 	case how == account.ChangedStart:
 		return "temporarily in force"
+	case c.isNeverExtended:
+		return "not extended"
 	case how == account.ChangedExtensions && c.shorter:
 		return "extended less often"
 	case how == account.ChangedExtensions:

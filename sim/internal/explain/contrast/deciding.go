@@ -9,9 +9,8 @@ import (
 
 // This file finds the rows of the moves that package account gives as the cause of the other outcome.
 
-// decidingRows returns a row for each kind of deciding move and what became of it. It returns nil unless it finds every move.
-func (x *comparison) decidingRows() (rows []Row) {
-	var pairs []*pair
+// decidingPairs returns the pairs of the deciding moves. It returns nil unless it finds every move.
+func (x *comparison) decidingPairs() (pairs []*pair) {
 	for _, h := range account.DecidingBetween(x.runs[Changed].Report, x.runs[Base].Report, x.plan) {
 		p := x.pairOf(&h)
 		if p == nil {
@@ -19,6 +18,21 @@ func (x *comparison) decidingRows() (rows []Row) {
 		}
 		pairs = append(pairs, p)
 	}
+	return pairs
+}
+
+// pickDeciding gives the deciding moves a row. Such a move can seem idle, because a later move would have taken its place.
+func (x *comparison) pickDeciding(pairs []*pair) {
+	for _, p := range pairs {
+		p.isIdle = false
+		if x.isRelevant(p) {
+			x.pick(p)
+		}
+	}
+}
+
+// decidingRows returns a row for each kind of deciding move and what became of it.
+func (x *comparison) decidingRows(pairs []*pair) (rows []Row) {
 	for _, p := range x.pairs {
 		if !slices.Contains(pairs, p) {
 			continue
