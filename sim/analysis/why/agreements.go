@@ -69,11 +69,15 @@ func (f *changeFinder) addExtension(p *scenarios.Plan, a *terms.Agreement) {
 	agreed := func(id string) edit {
 		return f.newStep(id, max(a.Since, a.Until.Add(-terms.Hour)), terms.Move{Verb: terms.VerbExtend, Plan: p.ID, For: duration})
 	}
+	agreedToExtend := "had agreed to extend " + f.planName(p.ID)
+	if a.Extensions > 0 {
+		agreedToExtend += " again"
+	}
 	var silent []string
 	if x := a.Extension; x != nil {
 		silent = slices.Concat(x.Tally.Absent, x.Tally.Abstain)
 		for _, id := range x.Tally.Object {
-			f.addChangeBy(KindPosition, []string{id}, "had agreed to extend "+f.planName(p.ID)+" instead of objecting", agreed(id)).overrules = "objection to an extension"
+			f.addChangeBy(KindPosition, []string{id}, agreedToExtend+" instead of objecting", agreed(id)).overrules = "objection to an extension"
 		}
 	} else {
 		silent = f.extenders(p)
@@ -90,7 +94,7 @@ func (f *changeFinder) addExtension(p *scenarios.Plan, a *terms.Agreement) {
 		}
 	}
 	if len(edits) > 0 {
-		f.addChangeBy(KindPosition, silent, "had agreed to extend "+f.planName(p.ID)+inTime, edits...)
+		f.addChangeBy(KindPosition, silent, agreedToExtend+inTime, edits...)
 	}
 }
 
