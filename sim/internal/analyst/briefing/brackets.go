@@ -20,7 +20,9 @@ func (t *Talks) texts(f *family) (all []doc.Block) {
 	}
 	for _, p := range t.settled(f) {
 		if table := t.whole(f, p); len(table.Groups) > 0 {
-			all = append(all, doc.Say(doc.Above, p.title), doc.Say(doc.Headline, "The text"+only(!t.isSigned(p), " that would be adopted")), table)
+			headline := "The text" + only(!t.isSigned(p), " that would be adopted")
+			all = append(all, t.headlineOn(p.title, headline)...)
+			all = append(all, table)
 		}
 	}
 	if t.settled(f) == nil && f.hasDraft() && !t.inWords(f) { // positions in words are no text, and stand side by side
@@ -130,7 +132,16 @@ func (t *Talks) brackets(f *family) []doc.Block {
 	if len(drafts) <= 2*mostColumns {
 		above = strings.Join(each(drafts, func(p *paper) string { return p.letter + ": " + p.title }), " · ")
 	}
-	return []doc.Block{doc.Say(doc.Above, above), doc.Say(doc.Headline, headline), table}
+	return append(t.headlineOn(above, headline), table)
+}
+
+// headlineOn returns the headline of a part about some plans. If other plans can have a part with
+// the same headline, the names are in the headline, and otherwise above it.
+func (t *Talks) headlineOn(plans, headline string) []doc.Block {
+	if families := t.families(); len(families) > 1 || len(families) == 1 && len(t.settled(families[0])) > 1 {
+		return []doc.Block{titled(doc.Headline, headline, plans)}
+	}
+	return []doc.Block{doc.Say(doc.Above, plans), doc.Say(doc.Headline, headline)}
 }
 
 // alternative is a value of an article in the bracketed text.

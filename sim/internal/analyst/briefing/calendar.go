@@ -121,7 +121,7 @@ func (t *Talks) calendar(p *paper) []doc.Block {
 		table.Rows = append(table.Rows, Row{Number: strconv.Itoa(i + 1), Title: d.title(), Cells: cells, style: doc.Bold})
 	}
 	table.tidy(map[int]string{0: "All obligations fall on ", 3: "All obligations are verified by "})
-	blocks := []doc.Block{doc.Say(doc.Above, p.title), doc.Say(doc.Headline, "Who would do what, by when")}
+	blocks := t.headlineOn(p.title, "Who would do what, by when")
 	return append(append(blocks, table.blocks(doc.Subheading)...), leftOpen(all))
 }
 

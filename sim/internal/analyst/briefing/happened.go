@@ -151,6 +151,17 @@ func fate(v *terms.PlanView, would bool) string {
 	return forms[0]
 }
 
+// fateIn is like fate, for a plan that may have no version. Only the book knows why it has none.
+func fateIn(book *standing.Book, plan string, would bool) string {
+	switch v := viewIn(book, plan); {
+	case !isRefusedIn(book, plan):
+		return fate(&v, would)
+	case would:
+		return "would not come to a vote, because the rules would refuse the proposal"
+	}
+	return "does not come to a vote, because the rules refuse the proposal"
+}
+
 // fates has the predicates that are not "is" with the state: as a fact, and with "would".
 var fates = map[string][2]string{
 	string(terms.Open):      {"is still open", "would still be open"},
@@ -171,13 +182,14 @@ func (a *account) outcome() []string {
 	}
 	switch {
 	case !a.fact:
-		run, alone := viewIn(a.Talks.book, v.ID), viewIn(a.alone, v.ID)
 		subject := "If the parties vote as assumed, it "
 		if a.paper.superseded {
 			subject = "If the parties vote as assumed, a simulated version of it "
 		}
-		return filled(tabled, subject+fate(&run, true)+".",
-			"Based on the moves actually made, it "+fate(&alone, false)+".", a.requires())
+		return filled(tabled, subject+fateIn(a.Talks.book, a.paper.plan.ID, true)+".",
+			"Based on the moves actually made, it "+fateIn(a.alone, a.paper.plan.ID, false)+".", a.requires())
+	case isRefusedIn(a.book, a.paper.plan.ID):
+		return filled(tabled, "It "+fateIn(a.book, a.paper.plan.ID, false)+".")
 	case v.Version == 0:
 		return []string{"Not proposed."}
 	case a.saidOnly && (v.Outcome == terms.Lapsed || v.Outcome == terms.Open): // its parties may just not be in the script

@@ -71,8 +71,7 @@ func (t *Talks) vote(p *paper) string {
 	if t.book.IsSimulated(p.view) {
 		return text.UpperFirst(t.named(p)) + " " + fate(p.view, true) + "."
 	}
-	v := viewIn(t.alone, p.plan.ID)
-	return text.UpperFirst(t.named(p)) + " " + fate(&v, false) + "."
+	return text.UpperFirst(t.named(p)) + " " + fateIn(t.alone, p.plan.ID, false) + "."
 }
 
 // adopted returns the headline for signed papers that are rivals, or the only plan. It is about one only if the record sets that apart:

@@ -36,11 +36,16 @@ func (t *Talks) hasOverview() bool {
 func endingIn(book *standing.Book, plan string) overview.Ending {
 	v := viewIn(book, plan)
 	x := book.Account(&v)
-	isProposal := func(e terms.Entry) bool { return e.Move.Verb == terms.VerbPropose && e.Move.Plan == plan }
-	if v.Version == 0 && slices.ContainsFunc(book.Record, isProposal) {
+	if isRefusedIn(book, plan) {
 		x.Absence = accounts.ProposalRefused
 	}
 	return overview.EndingOf(x)
+}
+
+// isRefusedIn reports whether a plan has no version although somebody has proposed it.
+func isRefusedIn(book *standing.Book, plan string) bool {
+	isProposal := func(e terms.Entry) bool { return e.Move.Verb == terms.VerbPropose && e.Move.Plan == plan }
+	return viewIn(book, plan).Version == 0 && slices.ContainsFunc(book.Record, isProposal)
 }
 
 // endingOf returns what an overview needs to know of a plan, in the run with the policies.

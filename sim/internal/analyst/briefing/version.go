@@ -123,14 +123,30 @@ func (t *Talks) warnings(unredacted *report.Run, whole *Talks) (all []string) {
 	for _, p := range whole.papers {
 		here, there := viewIn(book, p.plan.ID), viewIn(whole.book, p.plan.ID)
 		isInCopy := here.Version > 0 || t.s.Plan(p.plan.ID) != nil
-		if !isInCopy || p.plan.Working || p.from != nil {
+		if p.plan.Working || p.from != nil {
+			continue
+		}
+		withPolicies := "With all policies, it " + fateIn(whole.book, p.plan.ID, true) + "."
+		if !isInCopy {
+			if isRefusedIn(book, p.plan.ID) {
+				all = append(all, refusedNote(whole.named(p), there.Version > 0, withPolicies))
+			}
 			continue
 		}
 		told := here.Outcome != terms.Open && here.Outcome != terms.Lapsed || there.Agreement != nil
 		if told && !sameEnding(&here, &there) {
-			all = append(all, "Note that the outcome differs: in this copy, "+whole.named(p)+" "+fate(&here,
-				false)+". With all policies, it "+fate(&there, true)+".")
+			all = append(all, "Note that the outcome differs: in this copy, "+whole.named(p)+" "+
+				fateIn(book, p.plan.ID, false)+". "+withPolicies)
 		}
 	}
 	return all
+}
+
+// refusedNote tells the sender that a party's version lacks a plan whose proposal the rules refuse.
+func refusedNote(plan string, policiesAllowIt bool, withPolicies string) string {
+	note := "Note that this copy leaves out " + plan + ", because the rules refuse its proposal"
+	if policiesAllowIt {
+		return note + " if only the moves in this copy count. " + withPolicies
+	}
+	return note + "."
 }
