@@ -89,9 +89,6 @@ func (c *Class) discussion(ctx context.Context, names bool) *AfterState {
 		}
 		a.Rooms[i].apart = slices.DeleteFunc(vetoers(t), a.Rooms[i].isHindered)
 		a.Rooms[i].Why, a.Rooms[i].steps = c.ways(ctx, &t.Plan)
-		if x := &a.Rooms[i]; x.steps == 0 && len(x.Why) > 0 && !x.faultless {
-			x.Why = []string{"By the capitals' instructions, this plan would have passed if all of their votes had been recorded."}
-		}
 		for _, p := range t.Now.Parties {
 			if len(a.Sheets) == 0 && p.Symbol == workbench.No && !a.Rooms[i].isHindered(p.ID) {
 				a.Table = append(a.Table, Refusal{r.number, c.player(p.ID, slices.Contains(a.Rooms[i].computers, p.ID)), c.words.Terms(t.Plan.Cited(p.ID))})
@@ -177,9 +174,7 @@ func (c *Class) resultWords(r *room, t *workbench.Table, x *Text, hindered []hin
 	switch closing := closingOf(t); {
 	case closing != nil:
 		_, closed = c.closingWords(r, closing.Entry)
-	case c.state.Ended:
-		result = "The teacher ended the talks, but the nodes could not record that the vote had closed."
-	case x.Open:
+	case x.Open && !c.state.Ended:
 		result, reason = "The vote has not ended.", ""
 	}
 	if x.Signed {
@@ -206,15 +201,14 @@ func (c *Class) points(settings []terms.Setting) map[string]json.Number {
 	return points
 }
 
-// ways returns sentences that say how a room's last text would have passed: "With “Patrols: 4
-// boats” instead of “2 boats”, the text would have passed." They assume that all capitals decide by
-// their score sheets and policies.
+// ways returns sentences that say how a room's last text would have passed. They assume, and say,
+// that all capitals decide by their instructions: their score sheets and policies.
 //
 // The second result is how many values each sentence changes: 1, or 2 if one change is not enough.
 // It is 0 if the text needed no change, or if no way was found.
 func (c *Class) ways(ctx context.Context, v *terms.PlanView) (ways []string, values int) {
 	if c.passes(v, v.Terms) {
-		return []string{"If every capital had followed its instructions, this plan would have passed."}, 0
+		return []string{"By the capitals' instructions, this plan would have passed."}, 0
 	}
 	type change struct {
 		workbench.Row
@@ -246,7 +240,7 @@ func (c *Class) ways(ctx context.Context, v *terms.PlanView) (ways []string, val
 		}
 		if !known[which] && workbench.Forbidden(c.public, settings) == "" && c.passes(v, settings) {
 			known[which], values = true, len(changes)
-			ways = append(ways, "With "+strings.Join(words, " and ")+", the plan would have passed.")
+			ways = append(ways, "By the capitals' instructions, the plan would have passed with "+strings.Join(words, " and ")+".")
 		}
 	}
 	return ways, values

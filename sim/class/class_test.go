@@ -642,7 +642,7 @@ func TestWays(t *testing.T) {
 		t.Fatal(err)
 	}
 	ways, _ := c.ways(t.Context(), &v)
-	if want := "With “Who watches the strait: The UN” instead of “Harbour”, the plan would have passed."; len(ways) == 0 || ways[0] != want {
+	if want := "By the capitals' instructions, the plan would have passed with “Who watches the strait: The UN” instead of “Harbour”."; len(ways) == 0 || ways[0] != want {
 		t.Errorf("for a text with 2 patrol boats: got the changes %q, want %q as the first", ways, want)
 	}
 }

@@ -107,7 +107,7 @@ func TestStudentsAreNotBlamed(t *testing.T) {
 	c.desk.mustPost(200, "/desk/end", object{})
 	a := c.discussion(t.Context(), true)
 	all := strings.Join(a.Questions, "\n")
-	if strings.Contains(all, "not sign it?") || !strings.Contains(all, "South (the computer) voted on the last version, but the vote was not recorded.") || !strings.Contains(all, "1 move that was not recorded") {
+	if strings.Contains(all, "not sign it?") || !strings.Contains(all, "South (the computer) voted again: its no was recorded, but its later yes was not.") || !strings.Contains(all, "1 move that was not recorded") {
 		t.Errorf("the questions are\n%s\nwant the one answer that was not recorded, and no blame", all)
 	}
 }

@@ -239,12 +239,13 @@ func TestPromise(t *testing.T) {
 			if x.down {
 				c.advance(2)
 				c.strike("restart", "forest")
-				for c.advance(1); c.phoneOf("forest").AcceptIf != ""; { // an election can outlast the first try
+				for c.advance(1); x.accepts && c.phoneOf("forest").AcceptIf != ""; { // an election can outlast the first try
 					c.advance(1)
 				}
 			}
 			phone := c.phoneOf("forest")
-			if accepts := phone.Text.Answer == "yes"; accepts != x.accepts || (phone.AcceptIf != "") != (x.name == "another change") {
+			waits := phone.AcceptIf != "" && phone.AcceptIf != promiseEnded
+			if accepts := phone.Text.Answer == "yes"; accepts != x.accepts || waits != (x.name == "another change") {
 				t.Errorf("Forest's answer is %q, and its phone shows %q", phone.Text.Answer, phone.AcceptIf)
 			}
 			if _, table := c.debrief(); x.down && strings.Count(table, "its node is down") != 1 {

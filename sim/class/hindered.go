@@ -1,6 +1,7 @@
 package class
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -16,7 +17,11 @@ type hindrance struct {
 	capital string
 	outage  outage    // if it has no answer: the outage when the vote closed or, in an open vote, now
 	lost    *incident // its last vote, if that was not recorded; private until the class has ended
+	earlier string    // the kind of its recorded answer that still counts, as in Answer.Kind, or ""
 }
+
+// voteNouns has a noun for each kind of answer.
+var voteNouns = map[string]string{"yes": "yes", "if": "conditional yes", "abstain": "abstention", "no": "no"}
 
 // closingOf returns the event that has closed the vote on the last text, or nil while it is open.
 func closingOf(t *workbench.Table) *workbench.Event {
@@ -82,6 +87,11 @@ func (c *Class) hindrances(r *room, t *workbench.Table) (all []hindrance) {
 		h := hindrance{capital: p.ID, lost: c.lostVote(r, t, p.ID)}
 		if isUnanswered(t, p) {
 			h.outage = outages[p.ID]
+		} else if p.Symbol == workbench.Yes { // perhaps as the proposer, without a vote
+			h.earlier = "yes"
+		} else if e := answerOf(t, p.ID); e != nil && p.Symbol != workbench.None {
+			recorded, _ := c.answerIn(&e.Entry.Move)
+			h.earlier = recorded.Kind
 		}
 		if h.outage != "" || h.lost != nil {
 			all = append(all, h)
@@ -103,11 +113,13 @@ func (c *Class) addFaults(r *room, x *Text, t *workbench.Table) {
 	}
 	isClosed := t.Plan.Outcome != terms.Open
 	var lost []string
+	isOutdated := false // a recorded answer is not the last word of its capital
 	for i := range x.Parties {
 		p, h := &x.Parties[i], hindered[x.Parties[i].ID]
 		switch {
 		case h.lost != nil && c.state.Ended:
 			lost, x.Faults[p.ID] = append(lost, p.ID), "lost"
+			isOutdated = isOutdated || h.earlier != ""
 			if p.Symbol == workbench.None {
 				p.Word = "its vote was lost to a fault"
 			} else {
@@ -128,6 +140,10 @@ func (c *Class) addFaults(r *room, x *Text, t *workbench.Table) {
 		return slices.ContainsFunc(x.Parties, func(p workbench.Party) bool { return slices.Contains(symbols, p.Symbol) })
 	}
 	switch {
+	case isOutdated && x.Signed:
+		x.Headline, x.Reason = "The plan is signed.", ""
+	case isOutdated:
+		x.Headline, x.Reason = "Not every vote was recorded.", c.objections(x)
 	case x.Signed, has(workbench.No):
 	case isClosed && len(x.Faults) > 0:
 		x.Headline = "Too few yes votes were recorded."
@@ -138,13 +154,17 @@ func (c *Class) addFaults(r *room, x *Text, t *workbench.Table) {
 
 // hindranceWords says in sentences what faults have done to some capitals. The caller holds c.mu.
 func (c *Class) hindranceWords(t *workbench.Table, all []hindrance) string {
-	var lost, stale []string
+	var lost, stale, again []string
 	computer, out := map[string]bool{}, map[outage][]string{}
 	for _, h := range all {
 		switch {
 		case h.lost == nil:
 			out[h.outage] = append(out[h.outage], h.capital)
 			continue
+		case h.earlier != "":
+			later, _ := c.answerIn(&h.lost.Move)
+			again = append(again, fmt.Sprintf("%s voted again: its %s was recorded, but its later %s was not.",
+				c.player(h.capital, h.lost.Person == ""), voteNouns[h.earlier], voteNouns[later.Kind]))
 		case h.lost.Move.Version == t.Plan.Version:
 			lost = append(lost, h.capital)
 		default:
@@ -159,6 +179,7 @@ func (c *Class) hindranceWords(t *workbench.Table, all []hindrance) string {
 				[]string{" voted on the last version", " voted"}[i]+", but the "+agree(ids, "vote was", "votes were")+" not recorded.")
 		}
 	}
+	said = append(said, again...)
 	for _, why := range []outage{nodeDown, noQuorum} {
 		if ids := out[why]; len(ids) > 0 {
 			state := why.words(true)

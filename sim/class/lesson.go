@@ -112,6 +112,9 @@ func (a *AfterState) conclude(first []fact) {
 	var lost, near, better, limits, machines []fact
 	agreed := 0
 	for _, r := range a.Rooms {
+		if r.Symbol == workbench.Yes {
+			agreed++
+		}
 		if r.lost { // its students are not asked why they did not sign
 			lost = append(lost, *r.machines)
 			continue
@@ -137,7 +140,6 @@ func (a *AfterState) conclude(first []fact) {
 			}
 			continue
 		}
-		agreed++
 		for _, x := range a.Rooms {
 			if x.Symbol == workbench.Yes && isBetter(x.Points, r.Points) {
 				better = append(better, fact{fmt.Sprintf("Room %d missed a better deal.", r.Room),

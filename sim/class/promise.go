@@ -14,9 +14,14 @@ import (
 type promise struct {
 	person string
 	wanted []terms.Setting // the whole text that the student has confirmed
+	ended  bool            // a later move of the seat has failed, so the record does not show the end
 }
 
-// promiseOf returns the promise of a seat, or nil if it has none. The caller holds c.mu.
+// promiseEnded is what the phones of a seat say after a failed move has ended its promise.
+const promiseEnded = "A later vote or proposal of yours was not recorded. It has still cancelled your “Accept if”, " +
+	"so you will not accept automatically. You must vote again."
+
+// promiseOf returns the promise of a seat, or nil if the record has none. The caller holds c.mu.
 func (c *Class) promiseOf(r *room, t *workbench.Table, capital string) (p *promise) {
 	at := place{r.number, capital}
 	if c.policyPlays(at) {
@@ -32,8 +37,9 @@ func (c *Class) promiseOf(r *room, t *workbench.Table, capital string) (p *promi
 		if m.Capital == capital && (m.IsAnswer() || x.Terms != nil) {
 			p = nil
 			person := c.madeBy(r, x.Entry).Person
-			if m.If != nil && person != "" && (unrecorded == nil || isSameMove(unrecorded, m)) {
-				p = &promise{person, wantedBy(m.If, proposed)}
+			if m.If != nil && person != "" {
+				ended := unrecorded != nil && !isSameMove(unrecorded, m)
+				p = &promise{person, wantedBy(m.If, proposed), ended}
 			}
 		}
 		if hasEvent(x.Entry, terms.EventDecided, terms.EventStagePassed) {
@@ -67,6 +73,26 @@ func (p *promise) isMetBy(proposed []terms.Setting) bool {
 	return len(proposed) == len(p.wanted) && len(missingIn(proposed, p.wanted)) == 0
 }
 
+// showPromise adds the promise of a seat to the seat's own page. An ended promise is no longer shown
+// as the seat's answer. Other pages keep the recorded answer, because a failed move is private.
+func (c *Class) showPromise(s *SeatState, p *promise, proposed []terms.Setting) {
+	if !p.ended {
+		s.AcceptIf = c.promiseWords(p, proposed)
+		return
+	}
+	s.AcceptIf = promiseEnded
+	if s.Text.Answer != "if" {
+		return
+	}
+	s.Text.Answer = ""
+	delete(s.Text.Answers, s.Seat.ID)
+	for i := range s.Text.Parties {
+		if own := &s.Text.Parties[i]; own.ID == s.Seat.ID {
+			own.Symbol, own.Word = workbench.None, "must vote again"
+		}
+	}
+}
+
 // promiseWords describes a promise to the students of its seat.
 func (c *Class) promiseWords(p *promise, proposed []terms.Setting) string {
 	if p.isMetBy(proposed) {
@@ -95,7 +121,7 @@ func (c *Class) keepPromises(ctx context.Context, r *room) {
 		c.mu.Lock()
 		p, now := c.promiseOf(r, t, seat.ID), c.elapsed()
 		c.mu.Unlock()
-		if p == nil || !p.isMetBy(t.Plan.Terms) || position == terms.Consent || !t.State.IsAsked(t.Plan.ID, seat.ID) {
+		if p == nil || p.ended || !p.isMetBy(t.Plan.Terms) || position == terms.Consent || !t.State.IsAsked(t.Plan.ID, seat.ID) {
 			continue
 		}
 		last, isOut := r.promised[seat.ID], r.outages()[seat.ID] != ""

@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -37,14 +38,19 @@ func (c *Class) textIn(r *room, t *workbench.Table) *Text {
 		x.State, x.Result = "Vetoed", "Vetoed after "+c.timeOfLastMove(r, t)+"."
 	case !x.Open:
 		x.State, x.Result = "No agreement", "No agreement after "+c.timeOfLastMove(r, t)+"."
-	case c.state.Phase == Over && !c.state.Ended: // the record keeps the vote open for more time: see closeVotes
+	case c.state.Ended: // a later tick tries again to close the vote
+		x.State, x.Result = "No result", "The teacher ended the talks, but the nodes have not recorded that the vote is closed."
+	case c.state.Phase == Over: // the record keeps the vote open for more time: see closeVotes
 		x.State, x.Result, x.Open = "No agreement", "No agreement after "+text.Count(max(1, c.elapsed()/60), "minute")+".", false
 	}
-	if v.Outcome != terms.Open {
+	if v.Outcome != terms.Open || c.state.Ended {
 		x.Reason = "" // it would name the deadline or the capital that stands in for the teacher
 	}
 	c.addAnswers(r, x, t)
 	c.addFaults(r, x, t)
+	if x.Open && c.state.Ended {
+		x.Headline = "The vote has no result."
+	}
 	if x.Reason == "" && v.Outcome != terms.Open && !x.Signed {
 		x.Reason = c.absences(x, t)
 	}
@@ -160,12 +166,15 @@ func (c *Class) addAnswers(r *room, x *Text, t *workbench.Table) {
 		}
 		x.Headline = who + " " + agree(refusing, verb[0], verb[1]) + "."
 	}
-	for _, symbol := range []workbench.Symbol{workbench.No, workbench.Unsure} {
-		if reason := c.sentences(x, symbol); reason != "" && !x.Signed {
-			x.Reason = reason
-			break
-		}
+	x.Reason = cmp.Or(c.objections(x), x.Reason)
+}
+
+// objections says who says no to a text that is not signed or, if nobody does, who has a condition.
+func (c *Class) objections(x *Text) string {
+	if x.Signed {
+		return ""
 	}
+	return cmp.Or(c.sentences(x, workbench.No), c.sentences(x, workbench.Unsure))
 }
 
 // absences says who has abstained from a closed vote, and who has no answer in it. It leaves out the
@@ -192,11 +201,14 @@ func (c *Class) absences(x *Text, t *workbench.Table) string {
 func (x *Text) byComputer(capital string) bool { return x.Answers[capital].Computer }
 
 // sentences says what the capitals with a symbol have answered. Those with the same answer share a
-// sentence. Abstentions are left out.
+// sentence. Abstentions are left out, and so are answers that a lost vote was to replace.
 func (c *Class) sentences(x *Text, symbol workbench.Symbol) string {
 	var order []Answer
 	who := map[Answer][]string{}
 	for _, p := range x.Parties {
+		if x.Faults[p.ID] == "lost" {
+			continue
+		}
 		if a, answered := x.Answers[p.ID]; answered && p.Symbol == symbol && a.Kind != "abstain" {
 			if who[a] == nil {
 				order = append(order, a)

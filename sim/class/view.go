@@ -220,9 +220,11 @@ func (c *Class) seatState(key string) any {
 	s.Capitals, s.NotesOn, s.Notes = c.seats, c.state.NotesOn, c.notes(who.Room, who.Seat)
 	s.News = slices.DeleteFunc(slices.Clone(c.state.News), func(n News) bool { return !n.Sent || !isFor(n.To, who.place) })
 	slices.SortStableFunc(s.News, func(a, b News) int { return a.Number - b.Number })
-	s.Machine = c.outageNotice(r, who.Seat)
+	if c.state.Phase != Over {
+		s.Machine = c.outageNotice(r, who.Seat)
+	}
 	if x := c.promiseOf(r, t, who.Seat); x != nil && s.Text.Open && !c.state.Ended {
-		s.AcceptIf = c.promiseWords(x, t.Plan.Terms)
+		c.showPromise(s, x, t.Plan.Terms)
 	}
 	return s
 }

@@ -49,7 +49,7 @@ func (c *Class) wallState() *WallState {
 	for _, r := range c.playingRooms() {
 		x := c.textIn(r, r.table(""))
 		refusals := slices.DeleteFunc(slices.Clone(x.Parties), func(p workbench.Party) bool { return p.Symbol != workbench.No })
-		if len(refusals) > 0 && !x.Signed {
+		if len(refusals) > 0 && !x.Signed && x.Lost == "" {
 			first := x.Answers[refusals[0].ID]
 			same := !slices.ContainsFunc(refusals, func(p workbench.Party) bool { return x.Answers[p.ID].Yours != first.Yours })
 			if same && first.Ground != "" && !first.Still {

@@ -185,7 +185,7 @@ func TestWholeClass(t *testing.T) {
 	if err := json.Unmarshal(desk.get("/after/state"), &after); err != nil {
 		t.Fatal(err)
 	}
-	if want := "With “Observers: un” instead of “harbour”, the plan would have passed."; after.Headline != "Room 5 was 1 change away from an agreement." ||
+	if want := "By the capitals' instructions, the plan would have passed with “Observers: un” instead of “harbour”."; after.Headline != "Room 5 was 1 change away from an agreement." ||
 		!slices.Contains(after.Rooms[4].Why, want) || len(after.Texts) != 8 {
 		t.Errorf("the discussion has the headline %q, %d texts, and for room 5 the changes %q; want “Room 5 was 1 change away from an agreement.”, 8 texts, and %q",
 			after.Headline, len(after.Texts), after.Rooms[4].Why, want)

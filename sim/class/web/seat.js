@@ -56,6 +56,7 @@ class Seat {
     this.state = state;
     if (before && before.text.version !== state.text.version && this.tab !== "text") this.fresh.hidden = false;
     if (before?.clock.phase === "lobby" && clock.phase === "talk") this.say("The talks have started.", 5);
+    if (before?.clock.phase !== "over" && clock.phase === "over") this.say(""); // nobody can try a failed move again
     this.claim.show(state.claim ?? null);
     document.title = `${seat.name} · ${title}`;
     setText(this.name, seat.name);

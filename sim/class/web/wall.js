@@ -91,6 +91,7 @@ class Wall {
     });
     // Each reason is beside its party, unless there is a text below the headline or little room.
     const refusal = (p) => {
+      if (faults[p.id] === "lost") return "said no; its later vote was lost";
       if (many || result || reason) return kind(p) === "veto" ? "vetoes" : answers[p.id]?.notYet ? "not yet" : "says no";
       if (answers[p.id]?.notYet) return p.word;
       return kind(p) === "no" && !answers[p.id].still && answers[p.id].ground || p.word;

@@ -1,0 +1,144 @@
+package class
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// vote records the same answer of some capitals to a version.
+func (c *testClass) vote(phones map[string]*client, version int, answer string, capitals ...string) {
+	c.t.Helper()
+	for _, id := range capitals {
+		phones[id].insist(c.t, "/seat/answer", object{"version": version, "answer": answer, "terms": []string{"signal"}})
+	}
+}
+
+// finish ends the class, and waits until the vote of room 1 is closed.
+func (c *testClass) finish() {
+	c.t.Helper()
+	c.desk.mustPost(200, "/desk/end", object{})
+	c.desk.insist(c.t, "/desk/close", object{"room": 1})
+}
+
+func TestSignedDespiteLostNo(t *testing.T) {
+	t.Parallel()
+	c, phones := playing(t, "the-storm")
+	phones["reef"].insist(t, "/seat/propose", object{"version": 1, "values": object{"begins": "sunset"}})
+	c.vote(phones, 2, "yes", "cove")
+	c.strike("crash", "cove")
+	phones["cove"].mustPost(503, "/seat/answer", object{"version": 2, "answer": "no"})
+	c.vote(phones, 2, "yes", "cape", "dune")
+	c.finish()
+	a, _ := c.debrief()
+	for _, want := range []string{"1 of 1 room signed.", "Cove voted again: its yes was recorded, but its later no was not."} {
+		if !strings.Contains(a.Reason, want) {
+			t.Errorf("the debrief says %q, want %q", a.Reason, want)
+		}
+	}
+	if got := c.wallState().Rooms[0].Headline; got != "The plan is signed." {
+		t.Errorf("the projector view says %q", got)
+	}
+}
+
+// TestLostChangeOfMind checks that no final screen tells a no as the last word of a capital whose
+// later yes was lost.
+func TestLostChangeOfMind(t *testing.T) {
+	t.Parallel()
+	c, phones := playing(t, "the-storm")
+	c.vote(phones, 1, "no", "reef")
+	c.strike("crash", "reef")
+	phones["reef"].mustPost(503, "/seat/answer", object{"version": 1, "answer": "yes"})
+	if got := c.wallState().Rooms[0].Headline; got != "Reef says no." {
+		t.Errorf("during the talks, the projector view says %q, want only what was recorded", got)
+	}
+	c.finish()
+	x := c.wallState().Rooms[0]
+	a, _ := c.debrief()
+	said := strings.Join([]string{x.Headline, x.Reason, a.Headline, a.Reason, a.Rooms[0].Result}, "\n")
+	if strings.Contains(said, "says no") || strings.Contains(said, "Because") || !strings.Contains(said, "its later yes was not") {
+		t.Errorf("the final screens say\n%s", said)
+	}
+	if got := c.phoneOf("reef").Machine; got != "" {
+		t.Errorf("after the end, the phone says %q", got)
+	}
+}
+
+// TestFailedMoveEndsPromise checks that the phone, and only the phone, says that a failed vote has
+// ended its "Accept if".
+func TestFailedMoveEndsPromise(t *testing.T) {
+	t.Parallel()
+	c, phones := playing(t, "the-storm")
+	phones["fjord"].insist(t, "/seat/answer", object{"version": 1, "answer": "if", "values": object{"begins": "sunset"}})
+	c.strike("crash", "fjord")
+	phones["fjord"].mustPost(503, "/seat/answer", object{"version": 1, "answer": "abstain"})
+	check := func(when string) {
+		t.Helper()
+		phone := c.phoneOf("fjord")
+		_, answered := phone.Text.Answers["fjord"]
+		if answered || phone.Text.Answer != "" || strings.Contains(wordOf(phone.Text, "fjord"), "accept") || phone.AcceptIf != promiseEnded {
+			t.Errorf("%s, the phone shows %q and %+v", when, phone.AcceptIf, phone.Text)
+		}
+		if got := c.phoneOf("reef").AcceptIf; got != "" {
+			t.Errorf("%s, another phone shows %q", when, got)
+		}
+	}
+	check("during the crash")
+	c.strike("restart", "fjord")
+	check("after the restart")
+	phones["reef"].insist(t, "/seat/propose", object{"version": 1, "values": object{"begins": "sunset"}})
+	check("after the amendment")
+	c.vote(phones, 2, "yes", "fjord")
+	if phone := c.phoneOf("fjord"); phone.AcceptIf != "" || phone.Text.Answer != "yes" {
+		t.Errorf("after a new vote, the phone shows %q and the answer %q", phone.AcceptIf, phone.Text.Answer)
+	}
+	c.finish()
+	if a, _ := c.debrief(); a.Rooms[0].Why[0] != "By the capitals' instructions, this plan would have passed." {
+		t.Errorf("the debrief says %q, although three seats with working nodes never voted", a.Rooms[0].Why)
+	}
+}
+
+func TestEndWithoutQuorum(t *testing.T) {
+	t.Parallel()
+	c, phones := playing(t, "the-storm")
+	c.vote(phones, 1, "yes", "cape", "cove")
+	for _, id := range []string{"dune", "fjord", "reef"} {
+		c.strike("crash", id)
+	}
+	c.desk.mustPost(200, "/desk/end", object{})
+	for _, x := range []*Text{c.wallState().Rooms[0], c.phoneOf("cape").Text} {
+		if x.Headline != "The vote has no result." || !strings.Contains(x.Result, "have not recorded") {
+			t.Errorf("a final screen says %q and %q", x.Headline, x.Result)
+		}
+	}
+}
+
+// TestRecordedLater checks that a vote that timed out is not lost if the record gets that same vote.
+// Whether Raft commits such a vote depends on timing, so the test adds the incident itself.
+func TestRecordedLater(t *testing.T) {
+	t.Parallel()
+	c, phones := playing(t, "the-storm")
+	r := c.rooms[0]
+	_ = c.change(func(*state) error {
+		for _, id := range []string{"cove", "reef"} {
+			c.addIncident(r, unrecordedMove(r, id, id, terms.Move{Verb: terms.VerbAbstain, Plan: "storm", Version: 1}))
+		}
+		return nil
+	})
+	c.vote(phones, 1, "abstain", "reef")
+	c.vote(phones, 1, "yes", "cove") // another move with the same number
+	c.finish()
+	a, table := c.debrief()
+	for _, want := range []string{
+		"Reef abstains, but its node times out waiting for a quorum. The move is recorded later.",
+		"Cove abstains, but the move is not recorded",
+	} {
+		if !strings.Contains(table, want) {
+			t.Errorf("the table lacks %q:\n%s", want, table)
+		}
+	}
+	if got := strings.Join(a.Questions, " "); !strings.Contains(got, "1 move that was not recorded") {
+		t.Errorf("the questions are %q, want only Cove's move counted", got)
+	}
+}
