@@ -6,10 +6,13 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
 	"github.com/parley-sim/parley/sim/internal/analyst/standing"
 	"github.com/parley-sim/parley/sim/internal/explain/overview"
+	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // Review is the answer of analyze for a script with several plans.
@@ -132,8 +135,7 @@ func (q *question) wasCalledBeforeSilence(p *paper) bool {
 		return m.Move.Verb == terms.VerbCall && m.Move.Plan == p.plan.ID && !m.Result.Refused
 	}
 	countsSilence := func(s terms.Stage) bool { return s.Silence == terms.SilenceConsent }
-	stages := q.s.Charter.Procedure(p.plan.Draft.Procedure).Stages
-	return slices.ContainsFunc(q.book.Moves, isCall) && slices.ContainsFunc(stages, countsSilence)
+	return slices.ContainsFunc(q.book.Moves, isCall) && slices.ContainsFunc(q.stagesOf(p), countsSilence)
 }
 
 // concession writes the alternatives that settle a clash.
@@ -162,12 +164,14 @@ func (q *question) consentsBeside(p *paper, found *feasible.Prospect) string {
 		ways = append(ways, each(c.Rows, func(r feasible.Row) *feasible.Way { return r.Way })...)
 	}
 	for _, way := range ways {
-		given := feasible.Yielding(way.Limits)
-		// A veto ends the vote, so the consents that came after it were refused. They would count without it.
+		from := q.startOfNewText(p)
 		if last := q.said.Last(p.plan.ID); last != nil && terms.SameSettings(last.Text, way.Text) {
-			given = append(given, last.Consented...)
+			from = q.reached(p)
+			// A veto ends the vote, so the consents that came after it were refused. They would count without it.
+			from.given = append(from.given, q.uncounted(p, from)...)
 		}
-		if words := q.consents(p, &way.Deal, given); words != "" {
+		from.given = append(from.given, feasible.Yielding(way.Limits)...)
+		if words := q.consents(p, &way.Deal, from); words != "" {
 			return words
 		}
 	}
@@ -178,38 +182,102 @@ func (q *question) consentsBeside(p *paper, found *feasible.Prospect) string {
 func (q *question) changesAndConsents(p *paper, d *feasible.Deal) []string {
 	if len(d.Changes) > 0 {
 		change := "it were changed to " + q.listed(d.Changes) + only(d.Tied != nil, " (one of several ways)")
-		return []string{change, q.consents(p, d, nil)}
+		return []string{change, q.consents(p, d, q.startOfNewText(p))}
 	}
-	var counted []string
-	if v := viewIn(q.book, p.plan.ID); v.Version > 0 {
-		for party, position := range q.book.Positions(&v) {
-			if position == terms.Consent {
-				counted = append(counted, party)
-			}
-		}
-	}
-	words, last := q.consents(p, d, counted), q.said.Last(p.plan.ID)
-	wasLate := last != nil && slices.ContainsFunc(last.Consented, func(id string) bool { return !slices.Contains(counted, id) })
-	return []string{words + only(words != "" && wasLate, " in time")}
+	from := q.reached(p)
+	words := q.consents(p, d, from)
+	return []string{words + only(words != "" && len(q.uncounted(p, from)) > 0, " in time")}
 }
 
-// consents writes whose consent a deal needs beside that of some parties and of the policies, or returns "".
-func (q *question) consents(p *paper, d *feasible.Deal, given []string) string {
+// progress says how far a vote has come.
+type progress struct {
+	stage int      // the first stage that has not passed
+	given []string // who has consented in that stage; a later stage asks these parties again
+}
+
+func (q *question) stagesOf(p *paper) []terms.Stage {
+	return q.s.Charter.Procedure(p.plan.Draft.Procedure).Stages
+}
+
+// startOfNewText returns the start of the vote on a changed text. The author consents by writing the text.
+func (q *question) startOfNewText(p *paper) (from progress) {
+	if last := q.said.Last(p.plan.ID); last != nil && slices.Contains(last.Consented, last.Author) {
+		from.given = []string{last.Author}
+	}
+	return from
+}
+
+// reached returns how far the vote on a plan came in the run.
+func (q *question) reached(p *paper) (from progress) {
+	v := viewIn(q.book, p.plan.ID)
+	if v.Version == 0 {
+		return from
+	}
+	from.stage = max(0, slices.IndexFunc(q.stagesOf(p), func(s terms.Stage) bool { return s.Name == v.Stage }))
+	for party, position := range q.book.Positions(&v) {
+		if position == terms.Consent {
+			from.given = append(from.given, party)
+		}
+	}
+	return from
+}
+
+// uncounted returns the parties whose consent to a plan the vote did not count. It returns none if there are
+// several stages, because the record of what was said does not tell for which stage a consent was meant.
+func (q *question) uncounted(p *paper, from progress) []string {
+	last := q.said.Last(p.plan.ID)
+	if last == nil || len(q.stagesOf(p)) > 1 {
+		return nil
+	}
+	return filter(last.Consented, func(id string) bool { return !slices.Contains(from.given, id) })
+}
+
+// consents writes whose consent a deal still needs in each stage, or returns "".
+func (q *question) consents(p *paper, d *feasible.Deal, from progress) string {
+	stages, given := q.stagesOf(p), from.given
+	var all []string
+	for n := from.stage; n < len(stages); n++ {
+		if words := q.consentsIn(p, d, n, given); words != "" {
+			all = append(all, words+only(len(stages) > 1, " in the stage "+text.Quoted(stages[n].Name)))
+		}
+		given = nil
+	}
+	return strings.Join(all, "; and ")
+}
+
+// consentsIn writes whose consent a deal needs in one stage beside that of some parties and of the policies, or returns "".
+func (q *question) consentsIn(p *paper, d *feasible.Deal, stage int, given []string) string {
 	stands := byKey(q.prospectFrom(p).Blocked, func(x feasible.Stand) string { return x.Capital })
 	missing := map[string]terms.Position{}
 	var ids []string
-	for _, id := range d.Consenting() {
+	for _, id := range d.Consenting(stage) {
 		stand, isBlocked := stands[id]
-		hasPolicy := feasible.PartyOf(q.s, id).Policy != nil
-		if !slices.Contains(given, id) && (isBlocked || !hasPolicy) {
-			ids, missing[id] = append(ids, id), stand.Position
+		switch {
+		case slices.Contains(given, id):
+			continue
+		case q.consentsAgainstPolicy(id, d):
+			missing[id] = terms.Object
+		case feasible.PartyOf(q.s, id).Policy != nil && !isBlocked:
+			continue
+		case stand.Position == terms.Consent: // that consent was to another text, or in another stage
+			missing[id] = terms.Absent
+		default:
+			missing[id] = stand.Position
 		}
+		ids = append(ids, id)
 	}
-	if d.PassesDespite(missing) {
+	if d.PassesDespite(stage, missing) {
 		return ""
 	}
-	isSpare := func(id string) bool { return d.PassesDespite(map[string]terms.Position{id: missing[id]}) }
+	isSpare := func(id string) bool { return d.PassesDespite(stage, map[string]terms.Position{id: missing[id]}) }
 	return only(slices.ContainsFunc(ids, isSpare), "enough of ") + q.parties(ids) + " consented"
+}
+
+// consentsAgainstPolicy reports whether the search drops a limit of a party because of what the party said,
+// although its policy still refuses a deal. In a run, only a move of the script then gives that consent.
+func (q *question) consentsAgainstPolicy(id string, d *feasible.Deal) bool {
+	accepts := func(s *scenarios.Scenario) bool { return policy.Assess(s, id, d.Text).Stance() == policy.Accepts }
+	return feasible.PartyOf(q.s, id).Policy != nil && !accepts(q.s) && accepts(q.assumed)
 }
 
 // brokenConstraint warns of an adopted paper that breaks a constraint between terms, or returns "".

@@ -165,28 +165,29 @@ func (v *Vote) Passes(reserved []string, stance func(party int) policy.Stance) b
 
 // wins reports whether the answers of the parties win every stage.
 func (v *Vote) wins(ballots []ballot, answers []terms.Position) bool {
-	for n, b := range ballots {
-		stage := &v.procedure.Stages[n]
-		silence := stage.Silence == terms.SilenceConsent
-		for i, party := range b.parties {
-			b.positions[i] = v.counted(&b, n, i, answers[party])
-		}
-		var won bool
-		switch {
-		case v.all:
-			won = !slices.ContainsFunc(b.positions, func(p terms.Position) bool { return p != terms.Consent })
-		case hasDeadline(stage) || v.called:
-			won = b.Wins(b.positions)
-		case stage.Decides.WaitsForAll():
-			won = !slices.Contains(b.positions, terms.Absent) && b.Wins(b.positions)
-		default:
-			won = b.Verdict(b.positions, silence) == terms.Won
-		}
-		if !won {
+	for n := range ballots {
+		if !v.winsStage(&ballots[n], n, answers) {
 			return false
 		}
 	}
 	return ballots != nil && (v.fewerThan == 0 || v.dissent(ballots, answers) < v.fewerThan)
+}
+
+// winsStage reports whether the answers of the parties win the ballot of stage n.
+func (v *Vote) winsStage(b *ballot, n int, answers []terms.Position) bool {
+	stage := &v.procedure.Stages[n]
+	for i, party := range b.parties {
+		b.positions[i] = v.counted(b, n, i, answers[party])
+	}
+	switch {
+	case v.all:
+		return !slices.ContainsFunc(b.positions, func(p terms.Position) bool { return p != terms.Consent })
+	case hasDeadline(stage) || v.called:
+		return b.Wins(b.positions)
+	case stage.Decides.WaitsForAll():
+		return !slices.Contains(b.positions, terms.Absent) && b.Wins(b.positions)
+	}
+	return b.Verdict(b.positions, stage.Silence == terms.SilenceConsent) == terms.Won
 }
 
 // dissent counts the parties that are asked, answer by their limits, and do not consent.
