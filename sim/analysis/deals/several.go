@@ -7,7 +7,6 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
 	"github.com/parley-sim/parley/sim/internal/explain/account"
-	"github.com/parley-sim/parley/sim/internal/explain/overview"
 	"github.com/parley-sim/parley/sim/internal/explain/replay"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/chart"
@@ -57,7 +56,7 @@ func effectOfFaults(ctx context.Context, s *scenarios.Scenario) string {
 	w := report.WordsIn(s)
 	names := map[account.Cause][]string{}
 	for _, p := range account.WithoutReplays(run) {
-		names[p.Cause] = append(names[p.Cause], overview.Name(p.View.ID, w))
+		names[p.Cause] = append(names[p.Cause], w.ListedPlan(p.View.ID))
 	}
 	switch {
 	case names[account.Fault] != nil:

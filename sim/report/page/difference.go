@@ -67,7 +67,7 @@ func pairsOf(sides [2]*side) (all []*pair) {
 		for _, told := range s.film.accounts {
 			id := told.View.ID
 			if byID[id] == nil {
-				byID[id] = &pair{id: id, name: overview.Name(id, s.words)}
+				byID[id] = &pair{id: id, name: s.words.ListedPlan(id)}
 				all = append(all, byID[id])
 			}
 			byID[id].ends[i] = told
@@ -208,7 +208,7 @@ func agreementEnding(p *account.Plan, w report.Words) phrase {
 	case overview.Collapsed:
 		return phrase{"collapsed", "collapses"}.and(" on " + moment(a.Until, w))
 	case overview.Replaced:
-		return state("replaced by " + overview.Name(account.Successor(a), w) + " on " + moment(a.Until, w))
+		return state("replaced by " + w.ListedPlan(account.Successor(a)) + " on " + moment(a.Until, w))
 	default:
 		return state(ending.String())
 	}

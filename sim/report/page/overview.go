@@ -28,7 +28,7 @@ func (s *standings) set(id string, plan overview.Plan) {
 
 // expect notes a plan of the scenario before its proposal, so that the overview has the same total at all moments.
 func (s *standings) expect(id string, w report.Words) {
-	s.set(id, overview.Plan{Name: overview.Name(id, w), Ending: overview.NotYetProposed})
+	s.set(id, overview.Plan{Name: w.ListedPlan(id), Ending: overview.NotYetProposed})
 }
 
 // addOverview gives the last of some new states the overview, if the overview has changed.

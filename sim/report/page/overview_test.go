@@ -180,3 +180,39 @@ script:
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
 }
+
+func TestTheOverviewTellsPlansWithOneTitleApart(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south]
+procedure: {rule: unanimous, window: 2d}
+plans: {first: {title: Truce}, second: {title: Truce}}
+script:
+  - {at: day 1, propose: first, by: north}
+  - {at: day 5, propose: second, by: north}
+  - {consent: second, by: south}`
+	const want = "1 of 2 plans is in force: “Truce” (second). Lapsed: “Truce” (first)."
+	if got := lastOverview(new(filmOf(play(t, "plans.yaml", []byte(file))))); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestAFaultIsNotHarmlessIfItMayHaveStoppedARequiredPlan(t *testing.T) {
+	const file = `format: 2
+capitals: [north, south, isle]
+procedure: {rule: unanimous, window: 5d}
+plans: {land: {requires: justice}, justice: {}}
+script:
+  - {at: day 1, propose: land, by: north}
+  - {consent: land, by: [south, isle]}
+  - {propose: justice, by: north}
+  - {consent: justice, by: south}
+  - {at: day 2, crash: isle}
+`
+	for script, isHarmless := range map[string]bool{file: false, strings.Replace(file, "consent: justice", "object: justice", 1): true} {
+		states := filmOf(play(t, "plans.yaml", []byte(script))).Plans
+		land := states[len(states)-2]
+		if land.Plan != "land" || (land.Harmless != "") != isHarmless {
+			t.Errorf("the page says %q of %s in\n%s", land.Harmless, land.Plan, script)
+		}
+	}
+}

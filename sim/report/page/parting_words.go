@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/explain/overview"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -61,7 +60,7 @@ func (s *side) clause(x *occurrence) string {
 	if x.event == nil {
 		return s.moveName(&x.entry.Move) + " is recorded"
 	}
-	name := overview.Name(x.event.Plan, s.words)
+	name := s.words.ListedPlan(x.event.Plan)
 	switch {
 	case x.event.Kind != terms.EventDecided:
 		return fmt.Sprintf(changes[x.event.Kind], name)
@@ -85,7 +84,7 @@ func (s *side) moveName(m *terms.Move) string {
 		terms.VerbPropose: "of", terms.VerbVeto: "of", terms.VerbWithdraw: "of", terms.VerbDenounce: "of",
 	}
 	name := s.words.WhoseAmid(m.Capital) + " " + report.MoveNoun(m)
-	return name + only(m.Plan != "", " "+cmp.Or(prepositions[m.Verb], "on")+" "+overview.Name(m.Plan, s.words))
+	return name + only(m.Plan != "", " "+cmp.Or(prepositions[m.Verb], "on")+" "+s.words.ListedPlan(m.Plan))
 }
 
 // otherContent says how the same event differs between two runs.
@@ -122,7 +121,7 @@ func otherFate(own, other *side, x, y *occurrence) string {
 // tellOrder says that two runs differ only in the order of simultaneous moves, of which x is the first.
 func tellOrder(s *side, x *occurrence) string {
 	plan := x.entry.Move.Plan
-	subject := "the moves" + only(plan != "", " on "+overview.Name(plan, s.words))
+	subject := "the moves" + only(plan != "", " on "+s.words.ListedPlan(plan))
 	return "The order of " + subject + " on " + moment(x.at, s.words) + " differs."
 }
 

@@ -59,8 +59,8 @@ func (t *Talks) Review(ctx context.Context, procedure string) (*Review, error) {
 			r.GivesWay = r.GivesWay || t.prospectFrom(p).Supposed().Clashes != nil
 		case endingIn(t.book, v.ID) == overview.CannotStart:
 			obstacle := t.book.Account(&v).Obstacle
-			words := "the vote passes, but it cannot start because of " + t.w.Plan(obstacle.Plan)
-			r.Failed = append(r.Failed, Remedy{Plan: p.title, If: words, paper: p})
+			words := "the vote passes, but it cannot start because of " + t.w.ListedPlan(obstacle.Plan)
+			r.Failed = append(r.Failed, Remedy{Plan: t.listName(p), If: words, paper: p})
 		}
 		notes = append(notes, q.brokenConstraint(t.current(p.plan.ID)))
 	}
@@ -82,7 +82,7 @@ func (t *Talks) isLikeImport() bool {
 
 // remedy words what the search finds from a plan that has not passed.
 func (q *question) remedy(p *paper) Remedy {
-	r := Remedy{Plan: p.title, paper: p}
+	r := Remedy{Plan: q.listName(p), paper: p}
 	found := q.prospectFrom(p).Supposed()
 	var conditions []string
 	switch {

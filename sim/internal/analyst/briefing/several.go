@@ -56,7 +56,7 @@ func (t *Talks) endingOf(p *paper) overview.Plan {
 	return overview.Plan{Name: t.listName(p), Ending: ending, IsComputed: isComputed}
 }
 
-func (t *Talks) listName(p *paper) string { return overview.Name(p.plan.ID, t.w) }
+func (t *Talks) listName(p *paper) string { return t.w.ListedPlan(p.plan.ID) }
 
 // overviewOf returns the overview of two or more plans. If it says "would", the legend explains that.
 func (t *Talks) overviewOf(plans []*paper) (sentences []string, legend string) {

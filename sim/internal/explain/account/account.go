@@ -197,6 +197,8 @@ type Plan struct {
 
 	Obstacle *Obstacle // set if it is adopted, and cannot enter into force
 
+	isObstacleDoubtful bool // a fault may have decided the plan that is the Obstacle
+
 	Replacements []Replacement // those that wait, of it or by it
 
 	Amendment *terms.Event // that made the present text; nil if a proposal did

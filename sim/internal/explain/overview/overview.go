@@ -21,8 +21,7 @@ const mostCauses = 2
 
 // Words names plans and faults for a reader. The Words of package report do so.
 type Words interface {
-	Title(plan string) string
-	Plan(id string) string
+	ListedPlan(id string) string
 	Failures(all []*account.Failure) string
 }
 
@@ -39,19 +38,11 @@ type Plan struct {
 
 // PlanOf takes the facts of an overview from the account of a plan.
 func PlanOf(p *account.Plan, w Words) Plan {
-	x := Plan{Name: Name(p.View.ID, w), Ending: EndingOf(p), IsDoubtful: p.Cause == account.MaybeFault}
+	x := Plan{Name: w.ListedPlan(p.View.ID), Ending: EndingOf(p), IsDoubtful: p.Cause == account.MaybeFault}
 	if p.Cause == account.Fault {
 		x.ChangedBy = w.Failures(p.Culprits)
 	}
 	return x
-}
-
-// Name names a plan in a list. A title gets quotation marks, because a title can contain commas.
-func Name(id string, w Words) string {
-	if w.Title(id) == id {
-		return id
-	}
-	return w.Plan(id)
 }
 
 // Of returns the overview of some plans, or "" if there are fewer than two.
