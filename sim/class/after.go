@@ -51,7 +51,10 @@ func (c *Class) discussion(ctx context.Context, names bool) *AfterState {
 	defer cancel()
 	c.mu.Lock()
 	rooms := c.playingRooms()
-	talked := (c.elapsed() + 59) / 60
+	talked := 0
+	if seconds := c.elapsed(); seconds > 0 {
+		talked = wholeMinutes(seconds)
+	}
 	a := &AfterState{Title: c.public.Title, Minutes: talked, Texts: []AfterText{}, Rooms: []AfterRoom{}, Sheets: []AfterSheet{}, Questions: append([]string{}, c.scenario.Questions...),
 		About: fmt.Sprintf("%s, %s, %s", text.Count(len(rooms), "room"), text.Count(len(c.state.People)+len(c.state.Former), "student"), text.Count(talked, "minute"))}
 	for _, r := range rooms {

@@ -138,9 +138,12 @@ func (c *Class) incidentWords(r *room, x *incident) Message {
 }
 
 // recordedLate reports whether the record has a move whose sender was told that it had failed. The
-// caller holds c.mu.
+// move may have been committed late, or sent again after a repair. The caller holds c.mu.
 func (c *Class) recordedLate(r *room, x *incident) bool {
-	return !x.Down && !x.Unsent && slices.ContainsFunc(r.record(), func(e terms.Entry) bool {
+	if x.Unsent || x.Down && x.Move.Verb == terms.VerbPropose { // an incident has no draft to compare
+		return false
+	}
+	return slices.ContainsFunc(r.record(), func(e terms.Entry) bool {
 		return e.Move.Capital == x.Move.Capital && e.Move.Number == x.Move.Number && isSameMove(&e.Move, &x.Move)
 	})
 }

@@ -21,6 +21,9 @@ type promise struct {
 const promiseEnded = "A later vote or proposal of yours was not recorded. It has still cancelled your “Accept if”, " +
 	"so you will not accept automatically. You must vote again."
 
+// promiseWasEnded replaces promiseEnded after the vote.
+const promiseWasEnded = "A later vote or proposal of yours was not recorded. It still cancelled your “Accept if”."
+
 // promiseOf returns the promise of a seat, or nil if the record has none. The caller holds c.mu.
 func (c *Class) promiseOf(r *room, t *workbench.Table, capital string) (p *promise) {
 	at := place{r.number, capital}
@@ -81,14 +84,30 @@ func (c *Class) showPromise(s *SeatState, p *promise, proposed []terms.Setting) 
 		return
 	}
 	s.AcceptIf = promiseEnded
-	if s.Text.Answer != "if" {
+	if s.Text.Answer == "if" {
+		hideOwnAnswer(s, "must vote again")
+	}
+}
+
+// showCancelledPromise keeps a condition off the seat's own page after the vote, if a failed move had
+// cancelled the condition. unrecorded is the seat's last move if that failed, or else nil.
+func showCancelledPromise(s *SeatState, t *workbench.Table, unrecorded *terms.Move) {
+	if unrecorded == nil || unrecorded.Verb == terms.VerbPropose { // a new proposal comes after the vote
 		return
 	}
+	if s.Text.Answers[s.Seat.ID].Kind == "if" && !isSameMove(unrecorded, &answerOf(t, s.Seat.ID).Entry.Move) {
+		s.AcceptIf = promiseWasEnded
+		hideOwnAnswer(s, "its condition was cancelled")
+	}
+}
+
+// hideOwnAnswer replaces the seat's answer on the seat's own page with some words.
+func hideOwnAnswer(s *SeatState, words string) {
 	s.Text.Answer = ""
 	delete(s.Text.Answers, s.Seat.ID)
 	for i := range s.Text.Parties {
 		if own := &s.Text.Parties[i]; own.ID == s.Seat.ID {
-			own.Symbol, own.Word = workbench.None, "must vote again"
+			own.Symbol, own.Word = workbench.None, words
 		}
 	}
 }

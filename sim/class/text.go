@@ -41,7 +41,7 @@ func (c *Class) textIn(r *room, t *workbench.Table) *Text {
 	case c.state.Ended: // a later tick tries again to close the vote
 		x.State, x.Result = "No result", "The teacher ended the talks, but the nodes have not recorded that the vote is closed."
 	case c.state.Phase == Over: // the record keeps the vote open for more time: see closeVotes
-		x.State, x.Result, x.Open = "No agreement", "No agreement after "+text.Count(max(1, c.elapsed()/60), "minute")+".", false
+		x.State, x.Result, x.Open = "No agreement", "No agreement after "+text.Count(wholeMinutes(c.elapsed()), "minute")+".", false
 	}
 	if v.Outcome != terms.Open || c.state.Ended {
 		x.Reason = "" // it would name the deadline or the capital that stands in for the teacher

@@ -115,8 +115,12 @@ func (c *Class) story(r *room, t *workbench.Table) []Message {
 // timeOfLastMove writes how long the rooms had talked at the last move of a room: "21 minutes". The
 // caller holds c.mu.
 func (c *Class) timeOfLastMove(r *room, t *workbench.Table) string {
-	return text.Count(max(1, c.madeBy(r, t.Story[len(t.Story)-1].Entry).At/60), "minute")
+	return text.Count(wholeMinutes(c.madeBy(r, t.Story[len(t.Story)-1].Entry).At), "minute")
 }
+
+// wholeMinutes returns a length of time in minutes, at least 1. It rounds down, as the minute of a
+// move does.
+func wholeMinutes(seconds int) int { return max(1, seconds/60) }
 
 // rows returns the terms of a text. If there is a score sheet, each value has its points.
 func (c *Class) rows(settings []terms.Setting, sheet []scenarios.Score) []workbench.Row {
@@ -223,7 +227,9 @@ func (c *Class) seatState(key string) any {
 	if c.state.Phase != Over {
 		s.Machine = c.outageNotice(r, who.Seat)
 	}
-	if x := c.promiseOf(r, t, who.Seat); x != nil && s.Text.Open && !c.state.Ended {
+	if !s.Text.Open || c.state.Ended {
+		showCancelledPromise(s, t, here.Unrecorded)
+	} else if x := c.promiseOf(r, t, who.Seat); x != nil {
 		c.showPromise(s, x, t.Plan.Terms)
 	}
 	return s

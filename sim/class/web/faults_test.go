@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/parley-sim/parley/sim/report/page/browser"
@@ -29,4 +30,33 @@ func TestMenuOfEmptySeat(t *testing.T) {
 	p := browser.Open(t, s.URL+"/desk", 1440, 900, false)
 	click(p, ".more .btn")
 	p.Await(`document.querySelector("dialog[open]")?.textContent.includes("Nobody sits here") === true`)
+}
+
+// TestPhoneDuringOutage checks the phone of a student with a very wide name, whose node is down.
+func TestPhoneDuringOutage(t *testing.T) {
+	s := newFakeServer(t)
+	state, name := s.states["seat"], strings.Repeat("W", 30)
+	state["person"], state["pen"], state["others"], state["draft"] = name, name, []any{}, nil
+	state["machine"] = "Your node is down."
+	text := valueAt(state, "text").(object)
+	text["answer"], text["answers"] = "yes", object{}
+	text["parties"] = []any{object{"id": valueAt(state, "seat", "id"), "name": "Cape", "sign": "yes", "word": "accepts"}}
+	p := openOnPhone(t, s, "/4271")
+	p.Await(`document.querySelector(".parties .sr")?.textContent === " (Cape: accepts)"`)
+	p.Await(`document.querySelector(".head time").getBoundingClientRect().right <= 390`)
+	p.Await(`document.querySelector(".acts .yes") !== null && !document.body.textContent.includes("You can change your vote")`)
+}
+
+// TestTimelineMarks checks that the end of a vote is not drawn as a new version.
+func TestTimelineMarks(t *testing.T) {
+	s := newFakeServer(t)
+	state := s.states["after"]
+	state["texts"], state["sheets"], state["rooms"] = []any{}, []any{}, state["rooms"].([]any)[:1]
+	valueAt(state, "rooms", 0).(object)["story"] = []any{
+		object{"minute": 1, "text": "amended", "sign": "none", "points": object{}},
+		object{"minute": 2, "text": "crashed", "sign": "machine"},
+		object{"minute": 2, "text": "closed", "sign": "none"},
+	}
+	p := browser.Open(t, s.URL+"/after", 1440, 900, false)
+	p.Await(`[...document.querySelectorAll(".strip button")].map((e) => e.ariaLabel).join() === "Minute 1: amended,Minute 2: crashed"`)
 }

@@ -86,7 +86,7 @@ export class Table {
     setText(this.from, text.title);
     setText(this.headline, text.headline);
     const parties = text.parties.map((p) => ({ ...p, veto: text.vetoes?.includes(p.id), fault: text.faults?.[p.id] }));
-    this.parties.show({ rule: text.rule, parties: parties.map((p) => (p.id === seat.id && !computer ? { ...p, name: "you", word: text.answers?.[p.id]?.yours ?? p.word } : p)),
+    this.parties.show({ rule: text.rule, parties: parties.map((p) => (p.id === seat.id && !computer ? asYou(p, text.answers?.[p.id]?.yours) : p)),
       faults: parties.filter((p) => p.fault && p.fault !== "unknown" && p.fault !== "lost").map((p) => `${p.name}: ${p.word}.`), lost: text.lost });
     this.promise.hidden = !state.acceptIf;
     setText(this.promise, state.acceptIf ?? "");
@@ -105,6 +105,7 @@ export class Table {
     const not = drafting && !own ? draft.not : "";
     this.acts.show(locked || clock.phase !== "talk" ? { result: text.result || WHY_LOCKED[clock.phase], tries: !locked, drafting: drafting && (hasPen || Boolean(own)), not: !locked && not } : {
       hasPen, drafting, by, pen, asked: penAsked, me: person, own: Boolean(own), not, answer: text.answer, open: text.open, noVote: text.noVote, votes: text.abstain, result: text.result,
+      isOut: Boolean(state.machine),
     });
   }
 
@@ -140,7 +141,7 @@ export class Table {
   /** drawActs returns the buttons and messages below the text. The parameter votes says whether the
       seat may abstain. The parameter by names the person who changed the draft last, if it was not
       this student. The parameter not says why the draft is not allowed. */
-  drawActs({ hasPen, drafting, by, pen, asked, me, own, not, answer, open, noVote, votes, result, tries }) {
+  drawActs({ hasPen, drafting, by, pen, asked, me, own, not, answer, open, noVote, votes, result, tries, isOut }) {
     const button = (look, label, press, props) => h(`button.btn${look}`, { type: "button", "data-key": label, onclick: press, ...props }, label);
     const rows = [result && h("p.result", {}, result)];
     if (not) rows.push(h("p.not", {}, not));
@@ -158,7 +159,7 @@ export class Table {
       const pressed = (a) => ({ "aria-pressed": String(answer === a) });
       rows.push(button(".yes", "✓ Accept", () => this.answer({ answer: "yes" }), pressed("yes")), button(".if", "Accept if …", () => this.acceptIf(), pressed("if")),
         votes && button(".if", "Abstain", () => this.answer({ answer: "abstain" }), pressed("abstain")), button(".no", "✕ Say no …", () => this.sayNo(), pressed("no")));
-      if (answer) rows.push(h("p.sub", {}, "You can change your vote until voting closes."));
+      if (answer && !isOut) rows.push(h("p.sub", {}, "You can change your vote until voting closes."));
     }
     if (!hasPen) rows.push(asked === me ? h("p.long", {}, `You asked ${pen} for the pen.`) : [h("p", {}, `${pen} holds the pen, and ${noVote ? "makes proposals" : "votes"} for all of you.`), button("", "Give me the pen", () => this.seat.send("seat/pen"))]);
     return rows;
@@ -229,11 +230,24 @@ function drawWorth(sheet) {
     h("div", {}, h("b", {}, drafting ? `${what}, as drafted` : what), walkAway !== undefined && h("p", {}, `You walk away below ${walkAway}.`), worth(sheet)));
 }
 
+/**
+ * asYou returns the student's own party. Only an answer has words that fit after "you". Other words
+ * are about the capital, so they keep its name as their subject.
+ * @param {{name: string, word: string}} party
+ * @param {string} [yours] the party's answer, for the place after "you"
+ * @returns {{name: string, word: string, subject?: string}}
+ */
+function asYou(party, yours) {
+  return yours ? { ...party, name: "you", word: yours } : { ...party, name: "you", subject: party.name };
+}
+
 /** drawParties lists the parties with their signs, and below them all refusals and conditions. */
 function drawParties({ rule, parties, faults, lost }) {
   const isOut = (p) => p.fault && p.fault !== "lost";
+  const label = (p) => (p.subject ? ` (${p.subject}: ${p.word})` : ` ${p.word}`);
+  const subject = (p) => p.subject ?? `${p.name[0].toUpperCase()}${p.name.slice(1)}`;
   const reasons = parties.filter((p) => p.sign === "no" || p.sign === "unsure" && !isOut(p));
-  return [h("ul.parties", {}, parties.map((p) => h("li", {}, sign(p.sign), p.name, p.veto && h("small.veto", {}, p.name === "you" ? "(have a veto)" : "(has a veto)"), reasons.includes(p) ? null : h("span.sr", {}, ` ${p.word}`)))),
-    reasons.map((p) => h(`p.${p.sign}`, {}, `${p.name[0].toUpperCase()}${p.name.slice(1)} ${p.word}`)),
+  return [h("ul.parties", {}, parties.map((p) => h("li", {}, sign(p.sign), p.name, p.veto && h("small.veto", {}, p.name === "you" ? "(have a veto)" : "(has a veto)"), reasons.includes(p) ? null : h("span.sr", {}, label(p))))),
+    reasons.map((p) => h(`p.${p.sign}`, {}, `${subject(p)} ${p.word}`)),
     faults.length > 0 && h("p", {}, faults.join(" ")), lost && h("p", {}, lost), h("p.sub", {}, rule)];
 }
