@@ -119,7 +119,7 @@ func (q *question) whoGivesWay(r feasible.Row) Cell {
 				notes = append(notes, q.w.WhoseAmid(id)+" walk-away would have to fall from "+l.From.String()+" to "+
 					l.To.String()+alone)
 			} else if q.known.IsSaid(l) {
-				notes = append(notes, q.amid(id)+" objected to this at the table")
+				notes = append(notes, q.amid(id)+" objected to "+q.objectedTo(id, r)+" at the table")
 			}
 		}
 		return q.amid(id) + only(count(own, func(l feasible.Limit) bool { return l.Unsure }) == len(own), " (unsure)")
@@ -133,6 +133,18 @@ func (q *question) whoGivesWay(r feasible.Row) Cell {
 		notes = append(notes, "the voting rule does not need all of them")
 	}
 	return Cell{Text: text.UpperFirst(text.Join(names, "and")), amid: text.Join(names, "and"), Note: strings.Join(slices.Compact(notes), "; ")}
+}
+
+// objectedTo names what a party objected to: the values of a row, or a text of which it cited none of the row's terms.
+func (q *question) objectedTo(party string, r feasible.Row) string {
+	cites := func(term string) bool {
+		return slices.ContainsFunc(q.said.Objections, func(o feasible.Objection) bool { return o.Capital == party && o.Term == term })
+	}
+	citesRow := slices.ContainsFunc(r.Opens, func(c feasible.Change) bool { return cites(c.Term) })
+	if q.hasSeveralPlans() && cites("") && !citesRow {
+		return "the text as a whole"
+	}
+	return "this"
 }
 
 // opens writes the text of a row. If there are other clashes, a press on it leaves them as they are.

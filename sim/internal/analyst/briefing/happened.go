@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
 	doc "github.com/parley-sim/parley/sim/internal/analyst/document"
 	"github.com/parley-sim/parley/sim/internal/analyst/standing"
 	accounts "github.com/parley-sim/parley/sim/internal/explain/account"
@@ -75,7 +74,7 @@ func (a *account) blocks() []doc.Block {
 // names the plan if there are several.
 func (a *account) headline() string {
 	x, subject := a.view.Agreement, a.named(a.paper)
-	named := count(a.s.Plans, func(p scenarios.Plan) bool { return !p.Working }) > 1
+	named := a.hasSeveralPlans()
 	say := func(alone, withName string) string {
 		if named {
 			return withName
@@ -177,6 +176,9 @@ var fates = map[string][2]string{
 func (a *account) outcome() []string {
 	v, w := &a.view, a.book.Words
 	tabled := only(a.paper.by != "", "Proposed by "+a.amid(filled(a.paper.by)...)+" on "+w.Date(a.paper.byAt)+".")
+	if rounds := a.rounds(a.alone); a.hasSeveralPlans() && rounds != "" && rounds == a.rounds(a.Talks.book) {
+		tabled = rounds
+	}
 	if old := a.w.Replaced(&a.paper.plan.Draft); old != "" {
 		tabled = strings.TrimSpace(tabled + " Under its terms, it replaces " + old + ".")
 	}
@@ -216,6 +218,36 @@ func (a *account) outcome() []string {
 		all = append(all, w.EndedAfter(x))
 	}
 	return all
+}
+
+// rounds tells each proposal of a plan that was proposed more than once, and how each vote but the
+// last ended. For any other plan it returns "".
+func (a *account) rounds(book *standing.Book) string {
+	var proposals, endings []string
+	for i := range book.Record {
+		entry := &book.Record[i]
+		if m := &entry.Move; m.Verb == terms.VerbPropose && m.Plan == a.view.ID && !entry.Result.Refused {
+			again := only(proposals != nil, " again")
+			proposals = append(proposals, "Proposed"+again+" by "+a.amid(m.Capital)+" on "+book.Words.Date(m.Time)+".")
+		}
+		for _, e := range entry.Result.Events {
+			if e.Kind == terms.EventDecided && e.Plan == a.view.ID {
+				endings = append(endings, text.UpperFirst(e.Detail)+" on "+book.Words.Date(e.Time)+".")
+			}
+		}
+	}
+	if len(proposals) < 2 {
+		return ""
+	}
+	for i := range min(len(proposals)-1, len(endings)) {
+		proposals[i] += " " + endings[i]
+	}
+	return strings.Join(proposals, " ")
+}
+
+// hasSeveralPlans reports whether the file has more than one plan, not counting private drafts.
+func (t *Talks) hasSeveralPlans() bool {
+	return len(t.realPlans()) > 1
 }
 
 // requires says on what the entry into force of a plan depends, or returns "".

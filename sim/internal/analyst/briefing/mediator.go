@@ -44,6 +44,9 @@ func (t *Talks) forMediator() [][]doc.Block {
 		sections = append(sections, section{limits, true})
 	}
 	page, overleaf := layOut(sections)
+	if overleaf != nil && t.hasSeveralPlans() { // or these sections would read as a part of "What this rests on"
+		overleaf = slices.Insert(overleaf, 0, doc.Block(doc.Say(doc.Headline, "More on the plans")))
+	}
 	return filter([][]doc.Block{page, append(overleaf, matrices...)}, func(part []doc.Block) bool { return part != nil })
 }
 

@@ -270,7 +270,14 @@ func (q *question) consentsIn(p *paper, d *feasible.Deal, stage int, given []str
 		return ""
 	}
 	isSpare := func(id string) bool { return d.PassesDespite(stage, map[string]terms.Position{id: missing[id]}) }
-	return only(slices.ContainsFunc(ids, isSpare), "enough of ") + q.parties(ids) + " consented"
+	return only(slices.ContainsFunc(ids, isSpare), "enough of ") + q.parties(ids) + " consented" +
+		only(q.hasSeveralPlans() && q.setCondition(p, ids), " without a condition")
+}
+
+// setCondition reports whether one of the parties has consented to a plan's last version with a condition.
+func (q *question) setCondition(p *paper, ids []string) bool {
+	last := q.said.Last(p.plan.ID)
+	return last != nil && slices.ContainsFunc(ids, func(id string) bool { return slices.Contains(last.IfOnly, id) })
 }
 
 // consentsAgainstPolicy reports whether the search drops a limit of a party because of what the party said,
