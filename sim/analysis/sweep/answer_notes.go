@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/advice"
-	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/chart"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -21,55 +20,13 @@ func (n *notes) add(label string, look chart.Look, format string, args ...any) {
 // part writes "2 of 200 runs".
 func (a *answer) part(n int) string { return withCommas(n) + " of " + a.amount(a.counted.Played) }
 
-// planNotes says what the table of a plan leaves out.
-func (a *answer) planNotes(p *PlanSummary) (n notes) {
-	ofPlan, onPlan := "", ""
-	if len(a.Base.Plans) > 1 {
-		ofPlan, onPlan = " of "+p.ID, " on "+p.ID
-	}
-	for _, c := range p.Changed {
-		change := outcomeWords(c.Outcome) + " instead of " + outcomeWords(c.WithoutFaults)
-		if c.Change != "" {
-			change = c.sameBut()
-		}
-		n.add("Faults", chart.Unsure, "changed the outcome%s in %s: %s%s",
-			ofPlan, a.amount(c.Runs), change, a.exampleAdvice(p.ID, c.key()))
-	}
-	if p.FailsEitherWay > 0 {
-		n.add("Faults", chart.Plain, "changed only how %s fails in %s", p.ID, a.amount(p.FailsEitherWay))
-	} else if len(p.Changed) == 0 && p.Known > 0 && a.hasRandomFaults() {
-		n.add("Faults", chart.Plain, "did not change the outcome%s in any run", ofPlan)
-	}
-	if p.RefusedVetoes != nil {
-		n.add("Note", chart.Unsure, "%s", p.RefusedVetoes.warning(a.amount(p.RefusedVetoes.Runs), onPlan))
-	}
-	if p.EarlyVotes > 0 {
-		n.add("Note", chart.Unsure, "%s", earlyVotesWarning(a.amount(p.EarlyVotes), onPlan))
-	}
-	isOpen := func(o OutcomeShare) bool { return o.Outcome == string(terms.Open) && o.Runs > 0 }
-	if i := slices.IndexFunc(p.Outcomes, isOpen); i >= 0 {
-		n.add("Note", chart.Unsure, `In %s, %s was still open when the run ended. For longer runs, set "horizon" in the file.`,
-			a.amount(p.Outcomes[i].Runs), p.ID)
-	}
-	if p.NotInForce > 0 {
-		n.add("Note", chart.Unsure, "In %s, %s was adopted but did not enter into force.", a.amount(p.NotInForce), p.ID)
-	}
-	switch {
-	case p.Time == nil || !a.hasChance:
-	case about(p.Time.Least) == about(p.Time.Most):
-		n.add("Time", chart.Plain, "to agreement%s: %s", onPlan, about(p.Time.Most))
-	default:
-		n.add("Time", chart.Plain, "to agreement%s: median %s, worst %s", onPlan, about(p.Time.Median), about(p.Time.Most))
-	}
-	return n
-}
-
-// exampleAdvice continues a note about a changed outcome, if an example of that outcome was saved.
-func (a *answer) exampleAdvice(plan, key string) string {
-	i := slices.IndexFunc(a.runs.Plans, func(p PlanSummary) bool { return p.ID == plan })
-	for _, c := range a.runs.Plans[i].Changed {
-		if c.key() == key && c.Example != "" {
-			return "\nTo see one of them: " + advice.Line("run", advice.File(c.Example))
+// exampleAdvice continues a note about a changed outcome, if an example of that outcome was saved for one of the plans.
+func (a *answer) exampleAdvice(plans []string, key string) string {
+	for _, p := range a.runs.Plans {
+		for _, c := range p.Changed {
+			if c.key() == key && c.Example != "" && slices.Contains(plans, p.ID) {
+				return "\nTo see one of them: " + advice.Line("run", advice.File(c.Example))
+			}
 		}
 	}
 	return ""

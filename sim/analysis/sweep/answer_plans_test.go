@@ -1,0 +1,31 @@
+package sweep_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/sim/analysis/sweep"
+)
+
+func TestManyPlansShareTheLinesOfAnAnswer(t *testing.T) {
+	file := "format: 2\ncapitals: [a, b, c]\nscript:\n  - {at: 11s..19s, crash: c}\n"
+	for i := range 9 {
+		file += fmt.Sprintf("  - {at: %ds, propose: aid-%d, by: everyone}\n", 10*i, i+1)
+	}
+	file += "  - {at: 100s, propose: truce, by: a}\n  - {at: 110s, withdraw: truce, by: a}\n"
+	w := randomSweep{t: t, Sweep: sweepWith(t, sweep.Config{Text: file, Runs: 2})}
+	_, summary := w.play(sweep.Shard{})
+	got := strings.Join(strings.Fields(textOf(t, summary.Answer())), " ")
+	for _, want := range []string{
+		"In every run, aid-1 and aid-2 are ADOPTED",
+		"In every run, aid-3 to aid-9 are LAPSED",
+		"In every run, truce is WITHDRAWN",
+		"changed the outcome of each of aid-3 to aid-9 in 2 runs: lapsed instead of adopted",
+		"to agreement on each of aid-1 and aid-2: median from no time to 10s, worst 10s (aid-2)",
+	} {
+		if strings.Count(got, want) != 1 {
+			t.Errorf("want %q once in:\n%s", want, got)
+		}
+	}
+}
