@@ -183,7 +183,7 @@ func (c *Class) resultWords(r *room, t *workbench.Table, x *Text, hindered []hin
 	if x.Signed {
 		reason = c.sentences(x, workbench.No)
 	}
-	said := []string{result, closed, reason, c.hindranceWords(t, hindered)}
+	said := []string{result, closed, reason, c.hindranceWords(t, hindered), harmlessLoss(t, hindered)}
 	return strings.Join(slices.DeleteFunc(said, func(s string) bool { return s == "" }), " ")
 }
 

@@ -23,6 +23,9 @@ type hindrance struct {
 // voteNouns has a noun for each kind of answer.
 var voteNouns = map[string]string{"yes": "yes", "if": "conditional yes", "abstain": "abstention", "no": "no"}
 
+// voteVerbs says each kind of answer in the past tense.
+var voteVerbs = map[string]string{"yes": "voted yes", "if": "voted yes with a condition", "abstain": "abstained", "no": "voted no"}
+
 // closingOf returns the event that has closed the vote on the last text, or nil while it is open.
 func closingOf(t *workbench.Table) *workbench.Event {
 	if t.Plan.Outcome == terms.Open {
@@ -154,7 +157,8 @@ func (c *Class) addFaults(r *room, x *Text, t *workbench.Table) {
 
 // hindranceWords says in sentences what faults have done to some capitals. The caller holds c.mu.
 func (c *Class) hindranceWords(t *workbench.Table, all []hindrance) string {
-	var lost, stale, again []string
+	var votes, again []string
+	lost := map[string][]string{} // the capitals, by the words for their vote
 	computer, out := map[string]bool{}, map[outage][]string{}
 	for _, h := range all {
 		switch {
@@ -165,19 +169,24 @@ func (c *Class) hindranceWords(t *workbench.Table, all []hindrance) string {
 			later, _ := c.answerIn(&h.lost.Move)
 			again = append(again, fmt.Sprintf("%s voted again: its %s was recorded, but its later %s was not.",
 				c.player(h.capital, h.lost.Person == ""), voteNouns[h.earlier], voteNouns[later.Kind]))
-		case h.lost.Move.Version == t.Plan.Version:
-			lost = append(lost, h.capital)
 		default:
-			stale = append(stale, h.capital)
+			answer, _ := c.answerIn(&h.lost.Move)
+			vote := voteVerbs[answer.Kind] + " on the last version"
+			if h.lost.Move.Version != t.Plan.Version {
+				vote = voteVerbs[answer.Kind] + " on an earlier version"
+			}
+			if lost[vote] == nil {
+				votes = append(votes, vote)
+			}
+			lost[vote] = append(lost[vote], h.capital)
 		}
 		computer[h.capital] = h.lost.Person == ""
 	}
 	var said []string
-	for i, ids := range [][]string{lost, stale} {
-		if len(ids) > 0 {
-			said = append(said, c.players(ids, func(id string) bool { return computer[id] })+
-				[]string{" voted on the last version", " voted"}[i]+", but the "+agree(ids, "vote was", "votes were")+" not recorded.")
-		}
+	for _, vote := range votes {
+		ids := lost[vote]
+		said = append(said, c.players(ids, func(id string) bool { return computer[id] })+
+			" "+vote+", but the "+agree(ids, "vote was", "votes were")+" not recorded.")
 	}
 	said = append(said, again...)
 	for _, why := range []outage{nodeDown, noQuorum} {
@@ -222,22 +231,70 @@ func passesWith(t *workbench.Table, capitals []string, position terms.Position) 
 	return ballot.Wins(positions)
 }
 
-// couldHaveDecided reports whether the faults may explain how a vote has ended. They do not explain
-// a text that fails on the answers of the other capitals, or that passes on them.
-func couldHaveDecided(t *workbench.Table, all []hindrance) bool {
-	var willing, opposed []string
-	closing := closingOf(t)
+// lostPosition returns the position that a capital's lost vote takes on the last text. It returns
+// false if that is not known, such as for a vote on an earlier version.
+func (h hindrance) lostPosition(v *terms.PlanView) (terms.Position, bool) {
+	if h.lost == nil || h.lost.Move.Version != v.Version {
+		return terms.Absent, false
+	}
+	switch m := &h.lost.Move; {
+	case m.Verb == terms.VerbAbstain:
+		return terms.Abstain, true
+	case m.Verb != terms.VerbConsent:
+		return terms.Object, true
+	case m.If == nil:
+		return terms.Consent, true
+	case h.lost.Person == "": // the computer's condition can be about more than the terms
+		return terms.Absent, false
+	case len(missingIn(v.Terms, wantedBy(m.If, v.Terms))) == 0:
+		return terms.Consent, true
+	}
+	return terms.Absent, true
+}
+
+// couldHaveDecided reports whether the faults may explain how a vote has ended. It counts the vote
+// again with the lost votes. A hindered capital whose position is not known counts against the
+// outcome. All other capitals keep their positions, even those that never voted. Only while the
+// talks go on (canStillVote) may a capital without a vote still accept.
+func couldHaveDecided(t *workbench.Table, all []hindrance, canStillVote bool) bool {
+	isAdopted, against := t.Plan.Outcome == terms.Adopted, terms.Consent
+	if isAdopted {
+		against = terms.Object
+	}
+	ballot, positions := positionsIn(t)
+	for i, position := range positions {
+		isHindered := slices.ContainsFunc(all, func(h hindrance) bool { return h.capital == ballot.Voters()[i].ID })
+		if canStillVote && position == terms.Absent && !isHindered {
+			positions[i] = terms.Consent
+		}
+	}
+	recorded, closing := slices.Clone(positions), closingOf(t)
 	for _, h := range all {
 		if h.outage == "" && closing != nil && h.lost.After >= closing.Entry.Result.Sequence {
 			continue // its vote would have come too late anyway
 		}
-		willing = append(willing, h.capital)
-		if h.lost == nil || h.lost.Move.Verb != terms.VerbConsent {
-			opposed = append(opposed, h.capital)
+		position, isKnown := h.lostPosition(&t.Plan)
+		if !isKnown {
+			position = against
+		}
+		if i := slices.IndexFunc(ballot.Voters(), func(v terms.Voter) bool { return v.ID == h.capital }); i >= 0 {
+			positions[i] = position
 		}
 	}
-	if t.Plan.Outcome == terms.Adopted {
-		return len(opposed) > 0 && !passesWith(t, opposed, terms.Object)
+	return !slices.Equal(positions, recorded) && ballot.Wins(positions) != isAdopted
+}
+
+// harmlessLoss says that the lost votes have not decided a closed vote. It returns "" if no vote was
+// lost, or if the faults may explain the outcome.
+func harmlessLoss(t *workbench.Table, all []hindrance) string {
+	var lost []string
+	for _, h := range all {
+		if h.lost != nil {
+			lost = append(lost, h.capital)
+		}
 	}
-	return len(willing) > 0 && passesWith(t, slices.Concat(willing, t.Plan.Tally.Absent), terms.Consent)
+	if len(lost) == 0 || t.Plan.Outcome == terms.Open || couldHaveDecided(t, all, false) {
+		return ""
+	}
+	return "Counting the lost " + agree(lost, "vote", "votes") + " would not have changed the outcome."
 }

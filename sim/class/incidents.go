@@ -184,12 +184,16 @@ func (c *Class) machineFact(r *room, t *workbench.Table, hindered []hindrance) (
 	}
 	f = fact{headline: fmt.Sprintf("Room %d had %s.", r.number, text.Join(parts, "and")), question: "When could the room's nodes " +
 		"commit moves, and when could they not?"}
-	if lost = couldHaveDecided(t, hindered); lost {
+	canStillVote := t.Plan.Outcome == terms.Open && !c.state.Ended && c.state.Phase != Over
+	hasLostVote := slices.ContainsFunc(hindered, func(h hindrance) bool { return h.lost != nil })
+	if lost = couldHaveDecided(t, hindered, canStillVote); lost {
 		f.reason = c.hindranceWords(t, hindered) + " This was a technical failure, not a political decision. " + f.headline
 		f.headline = fmt.Sprintf("In room %d, not every capital could vote at the end.", r.number)
-		if slices.ContainsFunc(hindered, func(h hindrance) bool { return h.lost != nil }) {
+		if hasLostVote {
 			f.headline = fmt.Sprintf("In room %d, the nodes did not record every vote.", r.number)
 		}
+	} else if hasLostVote {
+		f.reason = c.hindranceWords(t, hindered) + " " + harmlessLoss(t, hindered)
 	}
 	return f, lost, len(parts) > 0
 }

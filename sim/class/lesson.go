@@ -154,6 +154,9 @@ func (a *AfterState) conclude(first []fact) {
 	if a.Headline = roomsSigned(agreed, len(a.Rooms)); len(facts) > 0 {
 		a.Headline, a.Reason = facts[0].headline, strings.TrimSpace(facts[0].reason+" "+a.Headline)
 	}
+	if len(a.Rooms) == 1 && len(machines) == 1 { // with several rooms, the line of each room tells its lost votes
+		a.Reason = strings.TrimSpace(a.Reason + " " + machines[0].reason)
+	}
 	for _, f := range facts {
 		if a.Axis == "" && slices.ContainsFunc(a.Sheets, func(s AfterSheet) bool { return s.ID == f.about }) {
 			a.Axis = f.about

@@ -142,3 +142,76 @@ func TestRecordedLater(t *testing.T) {
 		t.Errorf("the questions are %q, want only Cove's move counted", got)
 	}
 }
+
+// TestWhetherLostVoteDecided checks that the debrief gives a lost vote as the cause of the outcome
+// only if counting that vote changes the outcome. The storm needs four of five.
+func TestWhetherLostVoteDecided(t *testing.T) {
+	t.Parallel()
+	for _, x := range []struct {
+		name, yes, no, lost, want string
+		decided                   bool
+	}{
+		{"a no", "cape cove reef", "dune", "no", "Fjord voted no on", false},
+		{"an abstention", "cape cove reef", "dune", "abstain", "Fjord abstained on", false},
+		{"a condition", "cape cove reef", "dune", "if", "Fjord voted yes with a condition on", false},
+		{"the fourth yes", "cape cove reef", "dune", "yes", "Fjord voted yes on", true},
+		{"the third yes", "cape reef", "dune", "yes", "Fjord voted yes on", false},
+		{"a no to a signed plan", "cape cove reef dune", "", "no", "Fjord voted no on", false},
+	} {
+		t.Run(x.name, func(t *testing.T) {
+			t.Parallel()
+			c, phones := playing(t, "the-storm")
+			c.strike("crash", "fjord")
+			vote := object{"version": 1, "answer": x.lost, "sure": true}
+			if x.lost == "if" {
+				vote["values"] = object{"begins": "sunset"}
+			}
+			phones["fjord"].mustPost(503, "/seat/answer", vote)
+			c.vote(phones, 1, "no", strings.Fields(x.no)...)
+			c.vote(phones, 1, "yes", strings.Fields(x.yes)...)
+			c.finish()
+			a, _ := c.debrief()
+			if strings.Contains(a.Reason, "technical failure") != x.decided {
+				t.Errorf("the debrief opens with %q", a.Reason)
+			}
+			for _, said := range []string{a.Reason, a.Rooms[0].Result} {
+				if !strings.Contains(said, x.want) || strings.Contains(said, "would not have changed the outcome") == x.decided {
+					t.Errorf("the debrief says %q", said)
+				}
+			}
+		})
+	}
+}
+
+// TestNoThatDoesNotBlock checks that a no is not the only cause given if a missing yes would have
+// passed the plan.
+func TestNoThatDoesNotBlock(t *testing.T) {
+	t.Parallel()
+	for _, x := range []struct {
+		name, yes, no, line string
+		fault               bool
+	}{
+		{"no fault", "cape reef fjord", "dune", "Cove did not vote", false},
+		{"a repaired fault", "cape reef fjord", "dune", "Cove has no vote recorded", true},
+		{"the noes block", "cape reef", "dune fjord", "", false},
+	} {
+		t.Run(x.name, func(t *testing.T) {
+			t.Parallel()
+			c, phones := playing(t, "the-storm")
+			if x.fault {
+				c.strike("crash", "cove")
+				c.strike("restart", "cove")
+			}
+			c.vote(phones, 1, "yes", strings.Fields(x.yes)...)
+			c.vote(phones, 1, "no", strings.Fields(x.no)...)
+			c.finish()
+			a, _ := c.debrief()
+			for said, want := range map[string]string{a.Rooms[0].Result: x.line, c.wallState().Rooms[0].Headline: "Cove has no vote recorded"} {
+				isNamed := strings.Contains(said, "Cove") && strings.Contains(said, want)
+				if !strings.Contains(said, "Dune") || isNamed != (x.line != "") {
+					t.Errorf("a final screen says %q", said)
+				}
+			}
+		})
+	}
+}

@@ -47,14 +47,40 @@ func (c *Class) textIn(r *room, t *workbench.Table) *Text {
 		x.Reason = "" // it would name the deadline or the capital that stands in for the teacher
 	}
 	c.addAnswers(r, x, t)
+	missing := missingVotes(x, t)
+	if len(missing) > 0 {
+		who := c.words.List(missing)
+		if len(missing) > 2 {
+			who = text.UpperFirst(workbench.Number(len(missing)))
+		}
+		x.Headline += " " + who + agree(missing, " has", " have") + " no vote recorded."
+	}
 	c.addFaults(r, x, t)
 	if x.Open && c.state.Ended {
 		x.Headline = "The vote has no result."
 	}
-	if x.Reason == "" && v.Outcome != terms.Open && !x.Signed {
-		x.Reason = c.absences(x, t)
+	isUnexplained := x.Reason == "" && v.Outcome != terms.Open && !x.Signed
+	if isUnexplained || len(missing) > 0 {
+		x.Reason = strings.TrimSpace(x.Reason + " " + c.absences(x, t))
 	}
 	return x
+}
+
+// missingVotes returns the capitals without a vote on a failed text that some have said no to, if
+// their yes would have passed the text in spite of the noes.
+func missingVotes(x *Text, t *workbench.Table) (ids []string) {
+	if x.Open || x.Signed || t.Plan.Outcome == terms.Vetoed || len(t.Plan.Tally.Object) == 0 {
+		return nil
+	}
+	for _, p := range x.Parties {
+		if p.Symbol == workbench.None && isUnanswered(t, p) {
+			ids = append(ids, p.ID)
+		}
+	}
+	if !passesWith(t, ids, terms.Consent) {
+		return nil
+	}
+	return ids
 }
 
 // changes returns the values that the last proposal or amendment has replaced, by term.
