@@ -25,7 +25,8 @@ func Fold(all []Row, bargained map[string]int) (folded []Row) {
 		}
 		folded, all = append(folded, row), all[n:]
 	}
-	return FoldElections(folded)
+	// Shared rows go last, so that no fold joins the rows on both sides of one.
+	return slices.DeleteFunc(FoldElections(folded), func(r Row) bool { return r.Kind == Shared })
 }
 
 // FoldElections makes one row of each series of elections. Lossy links can cause hundreds.

@@ -5,6 +5,7 @@ package rows
 import (
 	"fmt"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/text"
 )
 
@@ -16,6 +17,7 @@ const (
 	Move     Kind = iota // of a party
 	Deadline             // what the rules made of the time
 	Nodes                // a fault, a repair or Raft's own work: a ruled line
+	Shared               // another row speaks for it, so [Fold] leaves it out
 )
 
 // Row is one move, deadline or event of the nodes, or a fold of several moves.
@@ -33,6 +35,8 @@ type Row struct {
 	Effects []Effect // what the rules made of it
 	Hint    string   // what the author of its step can do
 	Cells   []string // in a log: one for each column of nodes
+
+	Events []terms.Event // from which Effects are worded
 
 	// These are for a page, which has no columns.
 	Short        string // the verb alone: "consents"
