@@ -104,7 +104,7 @@ func suiteOf(run *Run) junit.Testsuite {
 		unknown = run.words().programEnded(r)
 	}
 	for _, f := range run.findings() {
-		_, state := run.words().Finding(r, f.index)
+		_, state := run.words().unfolded().Finding(r, f.index)
 		found := only(r.NoQuorum && !f.Settled || r.ProgramFailed(), unknown+"; ") + "found: "
 		add("expect", f.Text, run.statusOf(&f), found+state, d.of(&f)...) // a build server knows a test by its name, so this keeps the ids
 	}

@@ -40,11 +40,23 @@ func longTalks(all []course) string {
 	return src
 }
 
+// withoutRanges writes out each range, such as "p3 to p6".
+func withoutRanges(line string) string {
+	return regexp.MustCompile(`p\d+ to p\d+`).ReplaceAllStringFunc(line, func(span string) (names string) {
+		var first, last int
+		_, _ = fmt.Sscanf(span, "p%d to p%d", &first, &last)
+		for i := first; i <= last; i++ {
+			names += fmt.Sprintf("p%d ", i)
+		}
+		return names
+	})
+}
+
 // resultsByPlan returns, for each plan, the paragraphs whose line "Result" names the plan.
 func resultsByPlan(output string) map[string][]string {
 	all, id := map[string][]string{}, regexp.MustCompile(`\bp\d+\b`)
 	for _, m := range regexp.MustCompile(`(?m)^(Result .*)\n(?:.+\n)*`).FindAllStringSubmatch(output, -1) {
-		for _, plan := range id.FindAllString(m[1], -1) {
+		for _, plan := range id.FindAllString(withoutRanges(m[1]), -1) {
 			all[plan] = append(all[plan], m[0])
 		}
 	}

@@ -21,8 +21,20 @@ var pendingEvents = map[surprise.Event]string{
 	surprise.Close:    "the vote on %s closes",
 }
 
+// The kinds of warnings about expectations: see [planWarning].
+type (
+	pendingKind struct {
+		event        surprise.Event
+		isOverturned bool
+	}
+	notVetoedKind struct {
+		outcome terms.Outcome
+		hasVeto bool
+	}
+)
+
 // ofExpectations warns of expectations that the end of the run, or the choice of a word, has decided.
-func (w warner) ofExpectations(r *sim.Report) (all []Warning) {
+func (w warner) ofExpectations(r *sim.Report) (all []planWarning) {
 	s := w.scenario
 	overturned := w.overturned(r)
 	for i := range min(len(s.Expect), len(r.Findings)) {
@@ -40,7 +52,7 @@ func (w warner) ofExpectations(r *sim.Report) (all []Warning) {
 			all = append(all, w.ofOverturned(&s.Expect[i], p))
 		}
 	}
-	return slices.Compact(all)
+	return all
 }
 
 // overturned is [surprise.Overturned]. Every agreement with "lasts" expires, so that is news only to an author
@@ -53,20 +65,22 @@ func (w warner) overturned(r *sim.Report) map[int]*surprise.Pending {
 	return surprise.Overturned(context.Background(), r, !hasHorizon || w.scenario.RunsOn)
 }
 
-func (w warner) ofOverturned(e *scenarios.Expectation, p *surprise.Pending) Warning {
+func (w warner) ofOverturned(e *scenarios.Expectation, p *surprise.Pending) planWarning {
 	event := fmt.Sprintf(pendingEvents[p.Event], p.Of)
 	told := fmt.Sprintf("this expectation passes only because the run ends (after %s) before %s", w.horizon, event)
 	cure := addAtTop("horizon: "+p.Horizon(w.scenario).String()) + `, or use "at" to say when the expectation must hold`
-	return Warning{w.scenario.LineInFile(e.Pos.Line), text.OneLine(told), cure}
+	warning := Warning{w.scenario.LineInFile(e.Pos.Line), text.OneLine(told), cure}
+	return planWarning{warning, e.Plan, pendingKind{p.Event, true}, p.Horizon(w.scenario)}
 }
 
-func (w warner) ofExpectation(r *sim.Report, part surprise.Part, held bool) (all []Warning) {
+func (w warner) ofExpectation(r *sim.Report, part surprise.Part, held bool) (all []planWarning) {
 	s, e := w.scenario, part.Expectation
 	line := s.LineInFile(e.Pos.Line)
 	if p := surprise.AfterTheEnd(r, e, held); p != nil {
 		event := fmt.Sprintf(pendingEvents[p.Event], p.Of)
 		told := fmt.Sprintf("this expectation is checked when the run ends (after %s), which is before %s", w.horizon, event)
-		all = append(all, Warning{line, text.OneLine(told), addAtTop("horizon: " + p.Horizon(s).String())})
+		warning := Warning{line, text.OneLine(told), addAtTop("horizon: " + p.Horizon(s).String())}
+		all = append(all, planWarning{warning, part.PlanID(), pendingKind{event: p.Event}, p.Horizon(s)})
 	}
 	isForetold := slices.ContainsFunc(s.Warnings, func(p scenarios.Problem) bool { return p.Pos == e.Pos })
 	if v := part.NotVetoed(&s.Charter); v != nil && !held && !isForetold {
@@ -75,17 +89,20 @@ func (w warner) ofExpectation(r *sim.Report, part surprise.Part, held bool) (all
 	return all
 }
 
-func whyNotVetoed(line int, v *terms.PlanView) []Warning {
+func whyNotVetoed(line int, v *terms.PlanView) []planWarning {
 	const writeFailed = `to match any lost vote, use "outcome: failed"`
 	hasVeto := slices.ContainsFunc(v.Because, func(r terms.Reason) bool { return r.Kind == terms.ReasonVeto })
+	warn := func(reason, cure string) []planWarning {
+		return []planWarning{{Warning: Warning{line, v.ID + reason, cure}, plan: v.ID, kind: notVetoedKind{v.Outcome, hasVeto}}}
+	}
 	switch {
 	case v.Outcome == terms.Open && len(v.Vetoes) > 0:
 		cure := "to expect the veto itself, use {recorded: veto, plan: " + scenarios.WriteText(v.ID) + "}"
-		return []Warning{{line, v.ID + " is still open: a plan is not vetoed until its vote has closed", cure}}
+		return warn(" is still open: a plan is not vetoed until its vote has closed", cure)
 	case v.Outcome == terms.Rejected && hasVeto:
-		return []Warning{{line, v.ID + " is rejected: it was outvoted, even without the veto", writeFailed}}
+		return warn(" is rejected: it was outvoted, even without the veto", writeFailed)
 	case v.Outcome == terms.Rejected:
-		return []Warning{{line, v.ID + " is rejected: it lost the vote with no veto in effect", writeFailed}}
+		return warn(" is rejected: it lost the vote with no veto in effect", writeFailed)
 	}
 	return nil
 }

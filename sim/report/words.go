@@ -26,6 +26,9 @@ type Words struct {
 	adviser  Adviser                         // can be nil
 	naming   *naming
 	memory
+
+	isUnfolded bool                     // see unfolded
+	causes     map[string]account.Cause // by plan; see withCauses
 }
 
 // WordsOf returns the [Words] for a running conference. They write the id of a plan instead of its

@@ -34,7 +34,7 @@ func TestTheSentencesOfAnOverview(t *testing.T) {
 		"All 3 plans are in force. Faults changed the outcome of a, b and c.": {
 			{Name: "a", Ending: overview.InForce, ChangedBy: "a partition"}, {Name: "b", Ending: overview.InForce, ChangedBy: "a slow link"},
 			{Name: "c", Ending: overview.InForce, ChangedBy: "a cut link"}},
-		"None of 7 plans is in force. Lapsed: p1 and 6 more plans. A fault changed the outcome of p1, p2, p3, p4, p5, p6 and p7.": numberedPlans(
+		"None of 7 plans is in force. Lapsed: p1 and 6 more plans. A fault changed the outcome of p1 to p7.": numberedPlans(
 			7, overview.Plan{Ending: overview.Lapsed, ChangedBy: "a fault"}),
 	} {
 		if got := overview.Of(plans); got != want {

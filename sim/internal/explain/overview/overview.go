@@ -109,11 +109,11 @@ func faults(plans []Plan) (sentences []string) {
 		causes = []group{{"faults", namesWhere(plans, func(p Plan) bool { return p.ChangedBy != "" })}}
 	}
 	for _, g := range causes {
-		sentences = append(sentences, text.UpperFirst(g.label)+" changed the outcome of "+text.Join(g.names, "and")+".")
+		sentences = append(sentences, text.UpperFirst(g.label)+" changed the outcome of "+List(g.names)+".")
 	}
 	doubtful := namesWhere(plans, func(p Plan) bool { return p.IsDoubtful })
 	if len(doubtful) > 0 {
-		sentences = append(sentences, "A fault may have changed the outcome of "+text.Join(doubtful, "and")+".")
+		sentences = append(sentences, "A fault may have changed the outcome of "+List(doubtful)+".")
 	}
 	return sentences
 }

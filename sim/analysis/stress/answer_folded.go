@@ -1,0 +1,36 @@
+package stress
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/sim/internal/explain/overview"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// planClause says how a plan ends.
+type planClause struct {
+	plan   string // the name
+	phrase string // in the singular: "is adopted"
+	kind   any    // comparable; equal for the plans that have the same phrase
+}
+
+// joinClauses writes a clause for each plan, but only one for many plans that end alike.
+func joinClauses(all []planClause) string {
+	names := map[any][]string{}
+	for _, c := range all {
+		names[c.kind] = append(names[c.kind], c.plan)
+	}
+	var clauses []string
+	for i, c := range all {
+		alike := names[c.kind]
+		isFirst := i == slices.IndexFunc(all, func(x planClause) bool { return x.kind == c.kind })
+		switch {
+		case len(alike) <= overview.MostNamed:
+			clauses = append(clauses, c.plan+" "+c.phrase)
+		case isFirst:
+			clauses = append(clauses, "each of "+text.Count(len(alike), "plan")+" ("+overview.List(alike)+") "+c.phrase)
+		}
+	}
+	return strings.Join(clauses, "; ")
+}

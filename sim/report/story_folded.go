@@ -1,0 +1,143 @@
+package report
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/internal/explain/overview"
+	"github.com/parley-sim/parley/sim/internal/explain/surprise"
+	"github.com/parley-sim/parley/sim/report/text"
+)
+
+// This file folds the last line, the causes and the failed expectations of a run with many plans.
+
+// endingKind is what plans must have in common to be counted together.
+type endingKind struct {
+	ending        overview.Ending
+	cause         account.Cause
+	withoutFaults terms.Outcome // empty unless the plan fails in another way without faults
+}
+
+func endingKindOf(p *account.Plan) endingKind {
+	kind := endingKind{ending: overview.EndingOf(p), cause: p.Cause}
+	if p.FailsOtherwise() {
+		kind.withoutFaults = p.Faultless.Outcome
+	}
+	return kind
+}
+
+// countedPlans returns the groups of plans that are too large to tell each plan's ending.
+func (d *diagnosis) countedPlans() [][]*account.Plan {
+	isTold := func(alike []*account.Plan) bool { return d.run.Verbose || len(alike) <= mostUnfolded }
+	return slices.DeleteFunc(groupBy(d.accounts(), endingKindOf), isTold)
+}
+
+// plansInShort says how the plans have ended, for the last line. Of many plans that end alike, it tells the first
+// and counts the others, or counts all if they are simply in force.
+func (p *page) plansInShort(d *diagnosis) (parts []string) {
+	groupOf := map[*account.Plan][]*account.Plan{}
+	for _, alike := range d.countedPlans() {
+		for _, plan := range alike {
+			groupOf[plan] = alike
+		}
+	}
+	for _, plan := range d.accounts() {
+		alike, kind := groupOf[plan], endingKindOf(plan)
+		own := p.words.handle(plan.View.ID) + " " + d.words.inShort(plan)
+		switch {
+		case alike == nil:
+			parts = append(parts, own)
+		case alike[0] != plan: // it is counted already
+		case kind == endingKind{ending: overview.InForce, cause: account.Parties}:
+			parts = append(parts, text.Count(len(alike), "plan")+" "+kind.ending.String())
+		default:
+			parts = append(parts, own, kind.counted(len(alike)-1))
+		}
+	}
+	return parts
+}
+
+// counted follows the words for the first plan of a kind.
+func (k endingKind) counted(others int) string {
+	plans, ending := text.Count(others, "more plan"), k.ending.String()
+	switch {
+	case k.cause == account.Fault:
+		return "a fault also changed the outcome of " + plans + " (" + ending + ")"
+	case k.cause == account.MaybeFault:
+		return "a fault may also have changed the outcome of " + plans + " (" + ending + ")"
+	case k.withoutFaults != "":
+		return plans + " " + ending + " (they fail either way)"
+	}
+	return plans + " " + ending
+}
+
+// foldedCauses keeps the technical causes of the first of many plans that end alike, and names the other plans.
+func (d *diagnosis) foldedCauses() []cause {
+	all := slices.Clone(d.technical)
+	for _, alike := range d.countedPlans() {
+		var affected []string
+		for _, plan := range alike {
+			if slices.ContainsFunc(all, func(c cause) bool { return c.Plan == plan.View.ID }) {
+				affected = append(affected, plan.View.ID)
+			}
+		}
+		if len(affected) <= mostUnfolded {
+			continue
+		}
+		others := affected[1:]
+		all = slices.DeleteFunc(all, func(c cause) bool { return slices.Contains(others, c.Plan) })
+		told := "Faults also affected " + d.words.listPlans(others) + ". For the details, use --verbose without --quiet."
+		all = append(all, cause{Kind: causePlan, Technical: true, Text: told})
+	}
+	return all
+}
+
+// alikeFailures finds the failed expectations that test the same of many plans that end alike. It returns the plans
+// that the first of such expectations stands for, and the other expectations. Both go by the index of the expectation.
+func (d *diagnosis) alikeFailures() (others map[int][]string, isFolded map[int]bool) {
+	type kind struct {
+		endingKind
+		like     int // the first expectation that differs only in its plan
+		unjudged bool
+	}
+	type failed struct {
+		kind
+		index int
+		plan  string
+	}
+	expect := d.run.Scenario.Expect
+	var all []failed
+	var models []int
+	for _, f := range d.run.findings() {
+		if f.Held || f.index >= len(expect) || d.run.Verbose {
+			continue
+		}
+		id := surprise.Deciding(&expect[f.index], f.Facts)[0].PlanID()
+		plan := slices.IndexFunc(d.plans, func(p PlanEnding) bool { return p.ID == id })
+		if plan < 0 {
+			continue
+		}
+		model := slices.IndexFunc(models, func(i int) bool { return differOnlyInPlan(expect[i], expect[f.index]) })
+		if model < 0 {
+			model, models = len(models), append(models, f.index)
+		}
+		all = append(all, failed{kind{endingKindOf(d.plans[plan].told), models[model], f.Unjudged}, f.index, id})
+	}
+	others, isFolded = map[int][]string{}, map[int]bool{}
+	for _, alike := range groupBy(all, func(f failed) kind { return f.kind }) {
+		if len(alike) <= mostUnfolded {
+			continue
+		}
+		for _, f := range alike[1:] {
+			others[alike[0].index] = append(others[alike[0].index], f.plan)
+			isFolded[f.index] = true
+		}
+	}
+	return others, isFolded
+}
+
+// sameExpectations follows a failed expectation that stands for those about other plans. Without any, it returns "".
+func (w Words) sameExpectations(plans []string) string {
+	return only(plans != nil, "The same expectation is not met for "+text.Count(len(plans), "more plan")+": "+w.listPlans(plans)+".")
+}
