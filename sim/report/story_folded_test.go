@@ -88,3 +88,13 @@ script:
 		t.Errorf("want 9 warnings, the last with the cure %q; got %v", all[0].Cure, whole)
 	}
 }
+
+func TestManyAgreementsWithOneValueShareARow(t *testing.T) {
+	run := play(t, parse(t, `format: 2
+capitals: [a, b]
+script:
+  - {at: 0s, propose: aid, terms: {food: rice}, by: everyone, repeat: 8, every: 1s}
+`))
+	_, table, _ := strings.Cut(text(t, run, report.Options{}), "Terms in force")
+	wantOnce(t, table, "rice aid-1 v1", " v1 ", "7 more agreements set food to rice: aid-2 to aid-8.")
+}

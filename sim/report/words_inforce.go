@@ -153,7 +153,7 @@ func (w Words) termsAtEnd(run *Run) inforce.Told {
 func (p *page) termsInForce(w Words, run *Run) {
 	t := w.termsAtEnd(run)
 	if t.Agreements > 1 && len(t.Rows) > 0 {
-		t.Print(p.Page)
+		w.foldedTerms(t).Print(p.Page)
 		p.Gap()
 	}
 	if len(t.Past) > 0 {
@@ -161,6 +161,37 @@ func (p *page) termsInForce(w Words, run *Run) {
 		inforce.PrintNotes(p.Page, w.withZone().pastContradictions(t.Table))
 		p.Gap()
 	}
+}
+
+// foldedTerms keeps one row for many agreements that give a term the same value. A note lists the other agreements.
+func (w Words) foldedTerms(t inforce.Told) inforce.Told {
+	if w.verbose {
+		return t
+	}
+	type setting struct{ term, value string }
+	all, places := t, make([]int, len(t.Rows))
+	for i := range places {
+		places[i] = i
+	}
+	settingAt := func(i int) setting { return setting{all.Rows[i].Term, all.Rows[i].Value.String()} }
+	var kept []int
+	var notes []string
+	for _, alike := range groupBy(places, settingAt) {
+		if len(alike) > mostUnfolded {
+			first, others := all.Cells[alike[0]], each(alike[1:], func(i int) string { return all.Rows[i].Plan })
+			notes = append(notes, fmt.Sprintf("%s set %s to %s: %s.",
+				text.Count(len(others), "more agreement"), first.Term, first.Value, w.listPlans(others)))
+			alike = alike[:1]
+		}
+		kept = append(kept, alike...)
+	}
+	slices.Sort(kept)
+	t.Rows, t.Cells = nil, nil
+	for _, i := range kept {
+		t.Rows, t.Cells = append(t.Rows, all.Rows[i]), append(t.Cells, all.Cells[i])
+	}
+	t.Notes = append(notes, t.Notes...)
+	return t
 }
 
 // newContradictions remarks on the contradictions that a move on a plan has brought about.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/sim/internal/explain/account"
 	"github.com/parley-sim/parley/sim/internal/explain/overview"
 	"github.com/parley-sim/parley/sim/report/text"
 )
@@ -13,6 +14,16 @@ type planClause struct {
 	plan   string // the name
 	phrase string // in the singular: "is adopted"
 	kind   any    // comparable; equal for the plans that have the same phrase
+}
+
+// kindIn returns what the changes of a finding have in common if they are worded alike.
+func (c Change) kindIn(f *Finding) any {
+	absence := account.AbsenceIn(f.run.Timeline, c.ID)
+	hasOwnDetails := c.Sooner || account.Change(c.How) == account.ChangedBound // a date, or who is bound
+	if !hasOwnDetails {
+		c.ID = ""
+	}
+	return [2]any{c, absence}
 }
 
 // joinClauses writes a clause for each plan, but only one for many plans that end alike.
