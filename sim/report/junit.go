@@ -88,7 +88,7 @@ func suiteOf(run *Run) junit.Testsuite {
 	if !run.NoMachines {
 		suite.AddProperty("trace_hash", fmt.Sprintf("%016x", r.TraceHash))
 	}
-	d := diagnose(run)
+	d := diagnoseWhole(run)
 	technical = d.technical
 	if len(technical) > 0 {
 		suite.SystemOut = &junit.Output{Data: causeLines(technical)}
