@@ -39,6 +39,7 @@ func (a *answer) notes() (n notes) {
 	if slices.ContainsFunc(a.runs.Plans, isChanged) && !slices.ContainsFunc(a.runs.Plans, hasExample) {
 		n.add("Note", chart.Plain, "To save runs whose outcome faults changed, add --examples DIR.")
 	}
+	n = append(n, a.randomFaultNotes()...)
 	for _, o := range a.counted.Technical {
 		if failureWords[o.Outcome] != "" {
 			n.add("Nodes", chart.Bad, "%s in %s", failureWords[o.Outcome], a.part(o.Runs))
@@ -61,7 +62,31 @@ func (a *answer) notes() (n notes) {
 	if a.hasUndrawnCases() && a.runs.Shard == "" {
 		n.add("Note", chart.Unsure, "Some cases were not drawn, and are not counted. To try more, increase --runs.")
 	}
-	return slices.Concat(n, a.seedNotes(), a.expectationNotes())
+	return slices.Concat(n, a.endNotes(), a.seedNotes(), a.expectationNotes())
+}
+
+// randomFaultNotes says how long random faults last, since a plan that survives them may not survive a longer one.
+func (a *answer) randomFaultNotes() (n notes) {
+	for _, in := range a.inputs {
+		if in.faults == nil {
+			continue
+		}
+		length := in.lasts.Min.String()
+		if in.lasts.Max > in.lasts.Min {
+			length += " to " + in.lasts.Max.String()
+		}
+		words := fmt.Sprintf("The random %s lasted %s each, and were then repaired.", in.keys[0], length)
+		if !strings.Contains(in.values, " for ") {
+			words += fmt.Sprintf(" To choose the length, write %q.", in.spec+" for 2d..9d")
+		}
+		n.add("Note", chart.Plain, "%s", words)
+	}
+	isChanged := func(p PlanSummary) bool { return len(p.Changed) > 0 }
+	if len(n) > 0 && len(a.runs.Plans) > 0 && !slices.ContainsFunc(a.runs.Plans, isChanged) {
+		n.add("Note", chart.Plain, "To search for a fault that changes an outcome: %s%s",
+			advice.Line(append([]string{"stress"}, a.runs.scenarioArguments()...)...), a.runs.placeholderNote())
+	}
+	return n
 }
 
 // hasUndrawnCases reports whether no run has some combination of listed values.

@@ -155,8 +155,9 @@ func (a *answer) notesOf(p *PlanSummary) (all []planNote) {
 		})
 	}
 	if v := p.RefusedVetoes; v != nil {
-		add(noteKind{"refused vetoes", fmt.Sprint(*v)}, "Note", chart.Unsure, v.Runs, func(s subject) string {
-			return v.warning(s.runs, s.on)
+		lacking := a.counted.lackingVeto(p)
+		add(noteKind{"refused vetoes", fmt.Sprint(*v, lacking)}, "Note", chart.Unsure, v.Runs, func(s subject) string {
+			return v.warning(s.runs, s.on, lacking)
 		})
 	}
 	if p.EarlyVotes > 0 {

@@ -67,8 +67,12 @@ func (a *answer) valuesOnAxis(r row) string {
 // sharesTable says how often each case adopted a plan.
 func (a *answer) sharesTable(id string, rows []row) chart.Table {
 	columns := []string{id + " IS ADOPTED", "SHARE", "RUNS", "95 % INTERVAL"}
-	if tallyOf(rows)[Unknown] > 0 {
+	hasUnknown := tallyOf(rows)[Unknown] > 0
+	if hasUnknown {
 		columns = append(columns, "UNKNOWN")
+	}
+	if changedTermsIn(rows) != "" {
+		columns = append(columns, "CHANGED TERMS")
 	}
 	t := a.newTable(columns...)
 	for i := len(a.lists) + 1; i < len(t.Right); i++ {
@@ -76,15 +80,18 @@ func (a *answer) sharesTable(id string, rows []row) chart.Table {
 	}
 	for listed := range int(a.lists.cases()) {
 		own := tallyOf(rowsOfCase(rows, listed))
-		x, unknown := shareOf(own[terms.Adopted], own.known()), withCommas(own[Unknown])
+		x, more := shareOf(own[terms.Adopted], own.known()), []string{changedTermsIn(rowsOfCase(rows, listed))}
+		if hasUnknown {
+			more = slices.Insert(more, 0, withCommas(own[Unknown]))
+		}
 		switch {
 		case len(own) == 0:
 			a.addRow(&t, listed, "", notDrawn)
 		case x.Of == 0:
-			a.addRow(&t, listed, "", "unknown", "", "", unknown)
+			a.addRow(&t, listed, append([]string{"", "unknown", "", ""}, more...)...)
 		default:
 			bar := strings.Repeat("█", int(math.Round(x.Share*barColumns)))
-			a.addRow(&t, listed, bar, x.percent(), x.fraction(), x.interval(), unknown)
+			a.addRow(&t, listed, append([]string{bar, x.percent(), x.fraction(), x.interval()}, more...)...)
 		}
 	}
 	if widthOf(t) > chart.DefaultWidth {

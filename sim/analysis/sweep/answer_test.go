@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -34,11 +35,12 @@ func newRandomSweep(t *testing.T, r *rand.Rand) randomSweep {
 scenario: talks
 seed: <seed>
 horizon: <horizon>
+terms: {line: {choice: [river, ridge]}}
 capitals: {north: , south: , cape: , isle: {policy: {replies_in: 1d..5d}}, lake: {policy: {replies_in: <reply>}}}
 procedure: {rule: %s, window: <window>%s%s}
 expect: [{plan: truce, is: adopted}]
 script:
-  - {at: day 1, propose: truce, terms: {line: river}, by: north}
+  - {at: day 1, propose: truce, terms: {line: <line>}, by: north}
 `, pick("majority", "2/3", "unanimous"), pick("", ", veto: [cape]", ", veto: [south, cape]"), pick("", ", silence: consent"))}
 	for _, capital := range []string{"south", "cape"} {
 		verb := pick("consent", "consent", "veto", "object", "abstain")
@@ -47,7 +49,7 @@ script:
 	c := sweep.Config{Runs: 40, Seed: r.Int64(), Direct: r.IntN(5) > 0}
 	if !c.Direct {
 		c.Runs = 4
-		w.template += "  - {at: 20h, crash: " + pick("cape, for: 3d", "[south, cape, lake]") + "}\n"
+		w.template += pick("", "  - {at: 20h, crash: cape, for: 3d}\n", "  - {at: 20h, crash: [south, cape, lake]}\n")
 	}
 	c.Vary = slices.DeleteFunc([]string{
 		pick("", "rule=majority,unanimous"), pick("", "veto=none,[south,cape]"), pick("", "lake.replies_in=1h,3d"),
@@ -55,6 +57,20 @@ script:
 	}, func(spec string) bool { return spec == "" })
 	if !slices.Contains(c.Vary, "window=5h..6d") && r.IntN(2) == 0 {
 		c.Vary = append(c.Vary, "seed")
+	}
+	if len(c.Vary) <= 2 {
+		c.Vary = append(c.Vary, "line=river,ridge")
+	}
+	if !c.Direct && !slices.Contains(c.Vary, "window=5h..6d") && r.IntN(2) == 0 {
+		c.Vary = append(c.Vary, "crashes=0.3/d")
+	}
+	switch r.IntN(3) {
+	case 0:
+		w.template = strings.Replace(w.template, "isle: {policy: {",
+			"isle: {scores: {line: {river: 0, ridge: 60}}, walk_away: 30, policy: {bargains: true, ", 1)
+	case 1:
+		w.template += "  - {at: 1min, amend: truce, set: {line: river}, by: south, settle: false}\n" +
+			"  - {at: 1min, amend: truce, set: {line: ridge}, by: cape}\n"
 	}
 	c.Text = w.filled(nil, 10*terms.Day)
 	w.Sweep = sweepWith(t, c)
@@ -79,6 +95,7 @@ func check(t *testing.T, err error) {
 
 func (w randomSweep) filled(inputs map[string]string, horizon terms.Duration) string {
 	return strings.NewReplacer("<seed>", cmp.Or(inputs["seed"], "7"), "<horizon>", horizon.String(),
+		"<line>", cmp.Or(inputs["line"], "river"),
 		"<reply>", cmp.Or(inputs["lake.replies_in"], "2d"), "<window>", cmp.Or(inputs["truce.window"], "4d")).Replace(w.template)
 }
 
@@ -86,6 +103,9 @@ func (w randomSweep) filled(inputs map[string]string, horizon terms.Duration) st
 type singleRun struct {
 	inputs  map[string]string
 	outcome string
+
+	hasOtherLine bool // the plan is adopted with a line other than the varied one
+	isChanged    bool // by a fault, as "parley run" sees it
 }
 
 func (w randomSweep) single(run int) singleRun {
@@ -110,13 +130,23 @@ func (w randomSweep) single(run int) singleRun {
 		check(w.t, err)
 		s = changed.Scenario
 	}
+	for _, step := range w.Variant(run).Script {
+		if step.Fault != nil && step.Pos == (scenarios.Position{}) { // a random fault
+			s.Script = append(s.Script, step)
+		}
+	}
 	var options sim.Options
 	if w.Direct {
 		options.On = sim.Direct
 	}
 	r, err := sim.Play(w.t.Context(), s, options)
 	check(w.t, err)
-	return singleRun{inputs, outcomeOf(r)}
+	single, plan := singleRun{inputs: inputs, outcome: outcomeOf(r)}, &r.Plans[0]
+	single.hasOtherLine = plan.Outcome == terms.Adopted && inputs["line"] != "" && plan.Terms[0].Value.Choice != inputs["line"]
+	if faultless := account.RunOf(s, r).Faultless(); faultless != nil {
+		single.isChanged = account.Compare(plan, &faultless.Plans[0]) != account.Unchanged
+	}
+	return single
 }
 
 func outcomeOf(r *sim.Report) string {
@@ -145,7 +175,7 @@ func (s singleRun) belongsTo(row map[string]string) bool {
 	hasWindow := duration(ends[0]) <= window && window <= duration(ends[len(ends)-1])
 	veto := strings.Replace(s.inputs["veto"], "[south,cape]", "South, Cape", 1)
 	hasVote := row["RULE"] == s.inputs["rule"] && row["VETO"] == veto
-	return hasWindow && hasVote && row["LAKE.REPLIES_IN"] == s.inputs["lake.replies_in"]
+	return hasWindow && hasVote && row["LINE"] == s.inputs["line"] && row["LAKE.REPLIES_IN"] == s.inputs["lake.replies_in"]
 }
 
 // play returns the results file and the summary of a shard.
@@ -199,12 +229,21 @@ func checkRow(t *testing.T, row map[string]string, all []singleRun) int {
 		t.Errorf("%d runs have the inputs of the row %v", len(runs), row)
 	}
 	outcome, _, _ := strings.Cut(row["OUTCOME"], " (")
-	counts := map[string]int{}
+	outcome, _, saysChanged := strings.Cut(outcome, ", but with a changed line")
+	outcome, _, _ = strings.Cut(outcome, " as v")
+	counts, otherLines := map[string]int{}, 0
 	for _, s := range runs {
+		if s.hasOtherLine {
+			otherLines++
+		}
 		counts[s.outcome]++
-		if outcome != "" && outcome != s.outcome {
+		if outcome != "" && (outcome != s.outcome || saysChanged != s.hasOtherLine) {
 			t.Errorf("the row is %v, but a single run gives %v", row, s)
 		}
+	}
+	changed := strings.TrimPrefix(cmp.Or(row["CHANGED TERMS"], "0"), "line in ")
+	if outcome == "" && changed != fmt.Sprint(otherLines) {
+		t.Errorf("the row %v should say that %d runs adopted another line", row, otherLines)
 	}
 	want := fmt.Sprint(len(runs))
 	if outcome == "" {
@@ -216,8 +255,61 @@ func checkRow(t *testing.T, row map[string]string, all []singleRun) int {
 	return len(runs)
 }
 
+// checkEnds checks that an answer names the ends of the range that no run has, and that its command draws both.
+func (w randomSweep) checkEnds(answer string, singles []singleRun) {
+	i := slices.IndexFunc(w.Vary, func(spec string) bool { return strings.Contains(spec, "..") })
+	if i < 0 {
+		return
+	}
+	ends := strings.Split(strings.TrimPrefix(w.Vary[i], "window="), "..")
+	named := strings.Join(regexp.MustCompile(`the ends? [^.]* not drawn\.`).FindAllString(answer, -1), " ")
+	for _, end := range ends {
+		isDrawn := slices.ContainsFunc(singles, func(s singleRun) bool { return s.inputs["truce.window"] == end })
+		if isDrawn == strings.Contains(named, " "+end+" ") {
+			w.t.Errorf("the end %s was drawn: %v, but the answer says %q", end, isDrawn, named)
+		}
+	}
+	if named == "" {
+		return
+	}
+	c := w.Config
+	c.Vary = slices.Clone(c.Vary)
+	c.Vary[i] = "window=" + strings.Join(ends, ",")
+	wantParts(w.t, answer, c.Vary[i])
+	_, err := fmt.Sscan(regexp.MustCompile(`(?s)To try both ends.*?--runs (\d+)`).FindStringSubmatch(answer)[1], &c.Runs)
+	check(w.t, err)
+	advised, drawn := sweepWith(w.t, c), ""
+	for run := 1; run <= c.Runs; run++ {
+		drawn += string(advised.Unfinished(run).Inputs)
+	}
+	wantParts(w.t, drawn, `window":"`+ends[0], `window":"`+ends[1])
+}
+
+// checkFaults checks that a sweep blames faults as single runs do, and says how long its own faults last.
+func (w randomSweep) checkFaults(s *sweep.Summary, answer string, singles []singleRun) {
+	least, most := 0, 0
+	for _, single := range singles {
+		if single.isChanged {
+			least++
+		}
+		if single.isChanged || single.outcome == "UNKNOWN" {
+			most++
+		}
+	}
+	changed := s.Plans[0].ChangedShare.Runs
+	if changed < least || changed > most {
+		w.t.Errorf("faults changed %d runs, want %d to %d", changed, least, most)
+	}
+	if slices.Contains(w.Vary, "crashes=0.3/d") {
+		wantParts(w.t, answer, "lasted 1h to 1d")
+		if strings.Contains(answer, "parley stress") != (changed == 0) {
+			w.t.Error("want the advice to run stress only if no fault mattered")
+		}
+	}
+}
+
 func TestRowsAgreeWithSingleRunsAndWithAMerge(t *testing.T) {
-	for _, seed := range depth.Seeds(uint64(100), 39) {
+	for _, seed := range depth.Seeds(uint64(100), 16, 21, 23, 39) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 0))
 			w := newRandomSweep(t, r)
@@ -242,14 +334,18 @@ func TestRowsAgreeWithSingleRunsAndWithAMerge(t *testing.T) {
 				t.Errorf("the rows cover %d of %d runs", covered, w.Runs)
 			}
 
+			w.checkEnds(answer, singles)
+			w.checkFaults(whole, answer, singles)
+
 			isFixed := !slices.Contains(w.Vary, "seed")
-			if isFixed != (whole.SeedWarning() != "") || isFixed == strings.Contains(answer, "%") {
-				t.Error("want a warning if the seed is fixed, and percentages only if it varies")
+			hasChance := !isFixed || slices.Contains(w.Vary, "crashes=0.3/d")
+			if isFixed != (whole.SeedWarning() != "") || hasChance != strings.Contains(answer, "%") {
+				t.Error("want a warning if the seed is fixed, and percentages only if the seed or faults vary")
 			}
-			if isFixed && len(known) > 0 && !strings.Contains(answer, "that was tried") {
+			if !hasChance && len(known) > 0 && !strings.Contains(answer, "that was tried") {
 				wantParts(t, answer, " of "+text.Count(len(known), "case"))
 			}
-			if whole.Distinct < w.Runs && strings.Contains(page, "interval") {
+			if !hasChance && whole.Distinct < w.Runs && strings.Contains(page, "interval") {
 				t.Errorf("repeated runs have an interval:\n%s", page)
 			}
 

@@ -3,8 +3,10 @@ package sweep
 import (
 	"cmp"
 	"fmt"
+	"reflect"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/sim/report/chart"
@@ -57,13 +59,17 @@ func (s *Summary) expectationsSection() chart.Section {
 }
 
 func (s *Summary) failedList() []chart.Block {
+	runs, failed, unit := s.FailedRuns, s.Failed(), "run"
+	if s.sum != nil && s.sum.once != nil {
+		runs, failed, unit = s.sum.once.failed, s.sum.once.expected[NotHeld], "case"
+	}
 	title := para(chart.Plain, "An expectation failed in:")
-	if s.Failed() > len(s.FailedRuns) {
-		title = para(chart.Plain, "The first %d of the %s runs in which an expectation failed:", len(s.FailedRuns), withCommas(s.Failed()))
+	if failed > len(runs) {
+		title = para(chart.Plain, "The first %d of the %s in which an expectation failed:", len(runs), amountOf(failed, unit))
 	}
 	blocks := []chart.Block{title}
-	for _, f := range s.FailedRuns {
-		name := fmt.Sprint("run ", f.Run)
+	for _, f := range runs {
+		name := s.nameOf(f)
 		if s.onlySeedVaries {
 			name += fmt.Sprintf(" (seed %d)", f.Seed)
 		}
@@ -72,15 +78,41 @@ func (s *Summary) failedList() []chart.Block {
 	return blocks
 }
 
+// nameOf names a failed run by its case: "window 1d". If the runs of a case can differ, it adds the run's number.
+func (s *Summary) nameOf(f FailedRun) string {
+	number := fmt.Sprint("run ", f.Run)
+	if s.sum == nil || len(s.sum.layout.all) == 0 {
+		return number
+	}
+	var values []string
+	for _, in := range s.sum.layout.all {
+		values = append(values, s.sum.sweep.names[in]+" "+in.label(in.draw(f.Run)))
+	}
+	if s.sum.sweep.hasChance {
+		return number + " (" + strings.Join(values, ", ") + ")"
+	}
+	return strings.Join(values, ", ")
+}
+
+// placeholderNote continues a text whose command has the placeholder FILE.
+func (s *Summary) placeholderNote() string {
+	if s.ReplayFile != "" {
+		return ""
+	}
+	return "\n" + replaceFile
+}
+
+const replaceFile = "Replace FILE with the scenario's file."
+
 // replayAdvice says how to play a failed run again.
 func (s *Summary) replayAdvice(f FailedRun) []chart.Para {
 	if s.isFirstFormat && !s.onlySeedVaries {
 		return []chart.Para{para(chart.Unsure, "These runs cannot be replayed, because an early version of parley played them, "+
 			"which drew its inputs differently.")}
 	}
-	blocks := []chart.Para{para(chart.Plain, "To replay run %d: %s", f.Run, s.replayCommand(f))}
+	blocks := []chart.Para{para(chart.Plain, "To replay %s: %s", s.nameOf(f), s.replayCommand(f))}
 	if s.ReplayFile == "" {
-		blocks = append(blocks, para(chart.Plain, "Replace FILE with the scenario's file."))
+		blocks = append(blocks, para(chart.Plain, replaceFile))
 	}
 	if s.ReplayVersion != "" && s.ReplayVersion != s.version {
 		blocks = append(blocks, para(chart.Unsure, "These results come from another version (%s), so a replay can end differently.", s.version))
@@ -94,11 +126,19 @@ func (s *Summary) replayAdvice(f FailedRun) []chart.Para {
 
 // replayCommand returns a command that plays only this run, and exits with 1 if the run fails again.
 func (s *Summary) replayCommand(f FailedRun) string {
-	if s.onlySeedVaries {
+	// The flags of run that change an input also skip the expectations, so they would not repeat the failure.
+	if s.onlySeedVaries || s.sum != nil && s.sum.sweep.playsTheFile(f.Run) {
 		return advice.Line(slices.Concat([]string{"run"}, s.scenarioArguments(), advice.Flag("seed", fmt.Sprint(f.Seed)))...)
 	}
 	shard := advice.Flag("shard", Shard{f.Run, s.Runs}.String())
 	return advice.Line(slices.Concat(s.sweepArguments(), shard, []string{"--strict"})...)
+}
+
+// playsTheFile reports whether a run differs from the scenario's file in nothing but the seed.
+func (w *Sweep) playsTheFile(run int) bool {
+	variant := w.Variant(run)
+	variant.Seed = w.Base.Seed
+	return reflect.DeepEqual(variant, w.Base)
 }
 
 func (s *Summary) backendFlags() []string {

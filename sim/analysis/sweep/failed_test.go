@@ -61,7 +61,7 @@ func TestResultsOfFormat1ClaimOnlyWhatTheyStored(t *testing.T) {
 		t.Fatal(err)
 	}
 	report := reportOf(t, sum.Summary())
-	for part, want := range map[string]bool{"- run 3\n": true, "cannot be replayed": true, "--shard": false, "Raft time": false} {
+	for part, want := range map[string]bool{"- run 3 (moscow.red_lines off)\n": true, "cannot be replayed": true, "--shard": false, "Raft time": false} {
 		if strings.Contains(report, part) != want {
 			t.Errorf("the report has %q: want %v\n%s", part, want, report)
 		}

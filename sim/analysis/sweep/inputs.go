@@ -28,6 +28,7 @@ type input struct {
 	example  string                    // values that --vary could give, such as 6h..48h; for error messages
 	read     func(values string) error // reads the values that --vary gives, and sets fields such as count, text and apply; for the seed, it sets none
 
+	spec   string                                // the whole value of --vary, such as window=6h..48h
 	values string                                // the text after "=" in --vary, such as 6h..48h; "any" for the seed
 	random uint64                                // seed from which its values are drawn
 	count  uint64                                // number of values, all equally likely; 0 for random faults, where x is the seed from which they are drawn
@@ -38,6 +39,10 @@ type input struct {
 	last   bool                                  // it is applied after the other inputs, since it builds on them
 	perRun float64                               // for random faults: how many a run has on average
 	faults func(x uint64) []faultfile.Fault      // for random faults: those of value number x; otherwise nil
+
+	value func(x uint64) terms.Value // returns value number x; nil unless readValues has read the input
+	term  string                     // the id of the term that the input sets, or ""
+	lasts scenarios.Span             // for random faults: how long each lasts
 
 	untried string // a sentence about values, nodes or links that no run has, although the input seems to cover them; or ""
 
@@ -104,7 +109,7 @@ func (w *Sweep) parseVary(spec string) ([]*input, error) {
 	}
 	for _, in := range found {
 		in.values = cmp.Or(values, "any")
-		in.file = w.Text
+		in.spec, in.file = spec, w.Text
 		if err := in.read(values); err != nil {
 			return nil, err
 		}
@@ -197,7 +202,7 @@ func termInput(s *scenarios.Scenario, key string, t terms.Term, plans ...int) *i
 			members = append(members, c.ID)
 		}
 	}
-	in := &input{keys: []string{key}, example: map[terms.Kind]string{terms.KindFlag: "true,false",
+	in := &input{keys: []string{key}, term: t.ID, example: map[terms.Kind]string{terms.KindFlag: "true,false",
 		terms.KindDuration: cmp.Or(strings.Join(durations, ","), "14d,30d"), terms.KindSet: "[" + strings.Join(members[:min(len(members), 2)], "],[") + "]",
 		terms.KindQuantity: t.Min.String() + ".." + t.Max.String(), terms.KindChoice: strings.Join(t.Options, ",")}[t.Kind]}
 	for _, i := range plans {
@@ -273,6 +278,7 @@ func (in *input) readValues(s *scenarios.Scenario, t *terms.Term, values string,
 		slices.SortStableFunc(all, func(a, b terms.Value) int { return cmp.Compare(number(a), number(b)) })
 	}
 	in.isJSON = t.Kind == terms.KindQuantity || t.Kind == terms.KindFlag
+	in.value = value
 	in.text = func(x uint64) string { return value(x).String() }
 	in.apply = func(s *scenarios.Scenario, x uint64) { setValue(s, value(x)) }
 	in.classify()

@@ -48,6 +48,7 @@ type ending struct {
 	vetoedBy      string // names
 	version       int    // the adopted version, if the table lists outcomes; otherwise 0
 	notInForce    bool
+	changedTerms  string // the varied terms that the adopted text has otherwise, such as "fare and trips"
 	withoutFaults terms.Outcome
 	change        account.Change
 	failure       string // a key of failureWords, or ""
@@ -71,6 +72,7 @@ func (m *Sum) endingOf(r *Result, plan string) ending {
 		return e
 	}
 	e.outcome, e.notInForce = p.Outcome, p.NotInForce
+	e.changedTerms = text.Join(p.ChangedTerms, "and")
 	e.withoutFaults, e.change = p.WithoutFaults, account.Change(p.Change)
 	isStopped := p.Outcome == terms.Vetoed || p.Outcome == terms.Rejected && !p.Outvoted
 	listsOutcomes := m.layout.hasTable && !m.sweep.hasChance
@@ -120,7 +122,12 @@ func (e ending) String() string {
 	if e.version > 0 {
 		words += fmt.Sprintf(" as v%d", e.version)
 	}
+	if e.changedTerms != "" {
+		words += ", but with a changed " + e.changedTerms
+	}
 	switch {
+	case e.notInForce && e.changedTerms != "":
+		words += ", and not in force"
 	case e.notInForce:
 		words += ", but not in force"
 	case e.vetoedBy != "" && e.outcome == terms.Vetoed:
@@ -211,6 +218,17 @@ func (l *layout) fits(rows []row) bool {
 
 func rowsOfCase(rows []row, listed int) []row {
 	return slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return r.listed != listed })
+}
+
+// changedTermsIn counts the runs that adopted a text without a varied value: "fare in 20". It returns "" for none.
+func changedTermsIn(rows []row) string {
+	counts := map[string]int{}
+	for _, r := range rows {
+		if r.ending.changedTerms != "" {
+			counts[r.ending.changedTerms] += r.runs
+		}
+	}
+	return byFrequency(counts, "%s in %s")
 }
 
 // tally counts runs by their outcome.

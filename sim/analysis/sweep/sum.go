@@ -24,6 +24,7 @@ type Sum struct {
 
 	lost *LostVetoes
 
+	ends   map[rangeEnd]bool // those that were drawn
 	layout layout
 	once   *Sum // has one run of each case; nil if the runs of a case can differ, or with more than maxDistinct cases
 }
@@ -45,7 +46,8 @@ type planCounts struct {
 	eitherWay int // runs in which faults changed only how it fails
 
 	refusedVetoes RefusedVetoes
-	earlyVotes    int // runs with PlanResult.EarlyVotes
+	refusedIn     []int // the first runs with a refused veto
+	earlyVotes    int   // runs with PlanResult.EarlyVotes
 }
 
 // maxDistinct limits how many different combinations of inputs are counted, since each one that is
@@ -64,7 +66,7 @@ func (w *Sweep) NewSum(s Shard) *Sum {
 
 func (w *Sweep) newSum(s Shard) *Sum {
 	m := &Sum{sweep: w, shard: s, seen: map[uint64]bool{}, technical: map[string]int{}, expected: map[string]int{}, classes: make([][maxClasses]int, len(w.inputs)),
-		machines: make([]contingencyTable, len(w.inputs)), times: map[string][]timedRun{}, layout: w.layout()}
+		machines: make([]contingencyTable, len(w.inputs)), times: map[string][]timedRun{}, ends: map[rangeEnd]bool{}, layout: w.layout()}
 	for range w.Base.Plans {
 		m.plans = append(m.plans, planCounts{outcomes: map[terms.Outcome]int{}, changed: map[string]int{},
 			blockers: map[string]*Blocker{}, together: map[string]int{}, tables: make([]contingencyTable, len(w.inputs)),
@@ -88,6 +90,7 @@ func (m *Sum) count(r *Result) {
 	m.expected[r.Expected]++
 	m.addFailed(r)
 	m.addTimes(r)
+	m.addEnds(r.Run)
 	m.lost = m.lost.joined(r.LostVetoes)
 	classes := make([]int, len(m.classes))
 	for i, in := range m.sweep.inputs {
@@ -118,6 +121,9 @@ func (m *Sum) count(r *Result) {
 func (p *planCounts) add(run int, r *PlanResult, classes []int) {
 	p.outcomes[r.Outcome]++
 	p.refusedVetoes.add(r)
+	if len(r.RefusedVetoes) > 0 {
+		p.refusedIn = keepFirst(p.refusedIn, run, maxVetoReplays)
+	}
 	if r.Outcome == terms.Adopted {
 		p.times[*r.After]++
 	}
@@ -144,12 +150,17 @@ func (p *planCounts) add(run int, r *PlanResult, classes []int) {
 		}
 		key := changed.key()
 		p.changed[key]++
-		runs := append(p.examples[key], run)
-		slices.Sort(runs)
-		p.examples[key] = runs[:min(len(runs), maxCandidates)]
+		p.examples[key] = keepFirst(p.examples[key], run, maxCandidates)
 		return
 	}
 	p.addBlockers(r.Blocked)
+}
+
+// keepFirst adds a run to a sorted list, and keeps at most the first n runs.
+func keepFirst(runs []int, run, n int) []int {
+	place, _ := slices.BinarySearch(runs, run)
+	runs = slices.Insert(runs, place, run)
+	return runs[:min(len(runs), n)]
 }
 
 // addOnce adds a run to m.once, unless the run repeats a case.

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -16,6 +17,8 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/inputs"
 	"github.com/parley-sim/parley/node/advice"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 	"github.com/parley-sim/parley/sim/worker"
 )
@@ -135,7 +138,9 @@ func shardOf(c *cli.Context) (sweep.Shard, error) {
 // counts as unfinished.
 func onRaft(e *console.Env, w *sweep.Sweep) sweep.Player {
 	return func(ctx context.Context, run int) (*sweep.Result, error) {
-		job := worker.Job{Scenario: w.Variant(run), Brief: true}
+		s := w.Variant(run)
+		hasFaults := slices.ContainsFunc(s.Script, func(x scenarios.Step) bool { return x.Fault != nil })
+		job := worker.Job{Scenario: s, Brief: !hasFaults} // the run without faults takes its random delays from the timeline
 		r := e.Pool.Play(ctx, &job)
 		if r.Err != nil && ctx.Err() == nil {
 			r = e.Pool.Play(ctx, &job)
@@ -147,8 +152,25 @@ func onRaft(e *console.Env, w *sweep.Sweep) sweep.Player {
 			e.PrintErr("parley: run %d could not finish: %v", run, r.Err)
 			return w.Unfinished(run), nil
 		}
-		return w.ResultOf(run, r.Report), nil
+		return resultOf(w, run, r.Report), nil
 	}
+}
+
+// resultOf uses the timeline of a report only for the comparison with the run without faults. All else comes from
+// the brief report, because a whole report can give other blockers than those that stored results have.
+func resultOf(w *sweep.Sweep, run int, r *sim.Report) *sweep.Result {
+	brief := *r
+	brief.Timeline, brief.Record = nil, nil
+	result := w.ResultOf(run, &brief)
+	if r.Timeline == nil {
+		return result
+	}
+	for id, compared := range w.ResultOf(run, r).Plans {
+		if p := result.Plans[id]; p != nil {
+			p.WithoutFaults, p.Change = compared.WithoutFaults, compared.Change
+		}
+	}
+	return result
 }
 
 // mergeSweep prints one summary of several files that parley sweep --out has written. Each file has

@@ -50,8 +50,9 @@ Without --vary, only the seed varies. With --vary, every run has the file's
 seed, and so the same elections and random times, unless you add --vary seed.
 
 Faults need nodes, so leave out --direct to vary them. A rate of 0.5/d means
-one fault every two days on average, and "for" is optional. Random crashes
-and cuts skip any node or link that already has a fault in the script.
+one fault every two days on average. Without "for", each fault is repaired
+after 1h to 1d, unlike a fault in a script. Random crashes and cuts skip any
+node or link that already has a fault in the script.
 
 Varying rule or veto skips the file's expectations. If a capital loses its
 veto that way, its scripted veto counts as an objection. If you vary the
