@@ -262,7 +262,7 @@ func (w randomSweep) checkEnds(answer string, singles []singleRun) {
 		return
 	}
 	ends := strings.Split(strings.TrimPrefix(w.Vary[i], "window="), "..")
-	named := strings.Join(regexp.MustCompile(`the ends? [^.]* not drawn\.`).FindAllString(answer, -1), " ")
+	named := strings.Join(regexp.MustCompile(`the ends? [^.]* not drawn[.,]`).FindAllString(answer, -1), " ")
 	for _, end := range ends {
 		isDrawn := slices.ContainsFunc(singles, func(s singleRun) bool { return s.inputs["truce.window"] == end })
 		if isDrawn == strings.Contains(named, " "+end+" ") {
@@ -309,7 +309,7 @@ func (w randomSweep) checkFaults(s *sweep.Summary, answer string, singles []sing
 }
 
 func TestRowsAgreeWithSingleRunsAndWithAMerge(t *testing.T) {
-	for _, seed := range depth.Seeds(uint64(100), 16, 21, 23, 39) {
+	for _, seed := range depth.Seeds(uint64(100), 16, 21, 23, 39, 141, 237) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 0))
 			w := newRandomSweep(t, r)
