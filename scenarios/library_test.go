@@ -103,9 +103,11 @@ func TestLibraryExpectations(t *testing.T) {
 	for _, id := range scenarios.All() {
 		s, _ := openScenario(t, id)
 		hasResult := map[string]bool{}
-		for i := range s.Expect {
-			if e := &s.Expect[i]; e.At == nil && (e.Outcome != "" || e.Agreement != "") {
-				hasResult[e.Plan] = true
+		for _, whole := range s.Expect {
+			for _, e := range append([]scenarios.Expectation{whole}, whole.All...) { // a stream has a part for each plan
+				if whole.At == nil && (e.Outcome != "" || e.Agreement != "") {
+					hasResult[e.Plan] = true
+				}
 			}
 		}
 		for i := range s.Plans {

@@ -108,6 +108,7 @@ func BenchmarkCommands(b *testing.B) {
 		{"direct/plans=300:30", command{direct, grown.Scenario(grown.Plans, 300)}, command{direct, grown.Scenario(grown.Plans, 30)}},
 		{"long/log=1000:100", long(grown.Long{Plans: 1000}), long(grown.Long{Plans: 100})},
 		{"long/replace=1000:100", long(grown.Long{Plans: 1000, Replaces: true}), long(grown.Long{Plans: 100, Replaces: true})},
+		{"repeat/repeated:written-out", command{"run", []byte(soak.repeated())}, command{"run", []byte(soak.writtenOut())}},
 		{name: "long/lost=300", large: long(grown.Long{Plans: 300, LosesQuorum: true})},
 		{name: "long/page=100", large: command{"view --no-open --html page.html", grown.Long{Plans: 100}.Scenario()}},
 		{name: "long/why=100", large: command{"why", grown.Long{Plans: 100}.Scenario()}},

@@ -85,6 +85,9 @@ func (p *Parser) formatHintIf(changed *syntax.Node) string {
 
 // formatHintIfTimed is for a hint to give a step a time.
 func (p *Parser) formatHintIfTimed(step int) string {
+	if p.streams != nil {
+		step = p.writtenIndex(step)
+	}
 	if !p.Format2 || step >= len(p.written.Steps()) {
 		return ""
 	}

@@ -11,7 +11,7 @@ func (p *Reader) Mislead(pos model.Position, path, hint, format string, args ...
 	if len(p.Warnings) < 3*MaxProblems {
 		w := p.NewProblem(pos, path, hint, fmt.Sprintf(format, args...))
 		w.Misread, w.Detail.Misleads = true, true
-		p.Warnings = append(p.Warnings, w)
+		p.Warnings = p.withOnePerPlace(p.Warnings, w)
 	}
 }
 

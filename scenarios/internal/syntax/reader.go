@@ -50,6 +50,7 @@ type Reader struct {
 	Guesses     []model.Problem                 // misspelled keys, from earlier passes and from this one
 	Broken      map[string]bool                 // the ids that were refused where they were defined
 	reported    map[string]int                  // by kind: the problem that stands for all of its kind: see rejectOnce
+	repeated    map[model.Position]bool         // see MarkRepeated
 	BadGuesses  map[model.Position]bool         // the words for which nothing is suggested: see parser/problems_guesses.go
 	Format2     bool                            // see parser/format.go
 	BadTimes    bool                            // the start or the horizon has a mistake, so no time can be compared with them
@@ -71,6 +72,9 @@ func (p *Reader) Problem(pos model.Position, path, hint, format string, args ...
 	if slices.ContainsFunc(p.Problems, func(x model.Problem) bool {
 		return IsPathInside(path, x.Path)
 	}) {
+		return
+	}
+	if p.isReported(p.Problems, model.Problem{Pos: pos}) {
 		return
 	}
 	if len(p.Problems) >= MaxProblems+min(len(p.Respellings), 10*MaxProblems) { // what is respelled is no problem in the next pass
@@ -157,7 +161,7 @@ func (p *Reader) RejectWithFixes(v Value, problem string, fixes ...string) {
 // Warn records something that is allowed, but is probably a mistake.
 func (p *Reader) Warn(v Value, format string, args ...any) {
 	if len(p.Warnings) < MaxProblems {
-		p.Warnings = append(p.Warnings, p.NewProblem(v.Pos, v.Path, "", fmt.Sprintf(format, args...)))
+		p.Warnings = p.withOnePerPlace(p.Warnings, p.NewProblem(v.Pos, v.Path, "", fmt.Sprintf(format, args...)))
 	}
 }
 

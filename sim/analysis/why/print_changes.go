@@ -151,7 +151,9 @@ func (p *printer) writeEdit(f *Flip, indent string, isExample bool) {
 		if l.place != "" {
 			p.writePara(prose.Faint, indent, indent, l.place)
 		}
-		p.Line(indent + prose.Clean(l.text)) // not wrapped, so that it can be pasted
+		if l.text != "" {
+			p.Line(indent + prose.Clean(l.text)) // not wrapped, so that it can be pasted
+		}
 	}
 }
 
