@@ -103,13 +103,17 @@ func TestLibraryExpectations(t *testing.T) {
 	for _, id := range scenarios.All() {
 		s, _ := openScenario(t, id)
 		hasResult := map[string]bool{}
-		for _, whole := range s.Expect {
-			for _, e := range append([]scenarios.Expectation{whole}, whole.All...) { // a stream has a part for each plan
-				if whole.At == nil && (e.Outcome != "" || e.Agreement != "") {
-					hasResult[e.Plan] = true
+		var note func(all []scenarios.Expectation)
+		note = func(all []scenarios.Expectation) {
+			for _, e := range all {
+				if e.At != nil {
+					continue
 				}
+				hasResult[e.Plan] = hasResult[e.Plan] || e.Outcome != "" || e.Agreement != ""
+				note(e.All) // a part for each plan or node
 			}
 		}
+		note(s.Expect)
 		for i := range s.Plans {
 			if !hasResult[s.Plans[i].ID] {
 				t.Errorf("%s: no expectation about the final state of the plan %s", id, s.Plans[i].ID)

@@ -43,5 +43,22 @@ script:
 }
 
 func sortedLines(text string) []string {
-	return slices.Sorted(strings.Lines(strings.TrimSpace(text) + "\n"))
+	return slices.Sorted(strings.FieldsFuncSeq(text, func(r rune) bool { return r == '\n' }))
+}
+
+func TestAChangeOfThePlanOfOneRoundHasOneLine(t *testing.T) {
+	const file = `format: 2
+capitals: {a: , b: {policy: {red_lines: [{tons: 5}]}}}
+terms: {tons: {quantity: 4..5}}
+plans:
+  aid:
+    terms: {tons: 5}
+script:
+  - {at: 0s, propose: aid, by: a, repeat: 4, every: 10s}
+`
+	got := printed(t, file, explain(t, testPlayer{t: t}, file, why.Options{Plan: "aid-2"}))
+	wantInOrder(t, got, "-:8: first write out its 4 rounds", "aid-2: {terms: {tons: 5}},\n", "aid-2: {terms: {tons: 4}},\n")
+	if strings.Contains(got, "aid-3: {") {
+		t.Errorf("another plan has a line in\n%s", got)
+	}
 }

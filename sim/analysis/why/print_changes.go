@@ -144,9 +144,9 @@ func (p *printer) writeGroup(n int, g flipGroup) {
 }
 
 func (p *printer) writeEdit(f *Flip, indent string, isExample bool) {
-	for i, l := range f.lines {
-		if i == 0 && isExample {
-			l.place = "for example, at " + l.place
+	for _, l := range f.lines {
+		if isExample && l.text != "" {
+			l.place, isExample = "for example, at "+l.place, false
 		}
 		if l.place != "" {
 			p.writePara(prose.Faint, indent, indent, l.place)
