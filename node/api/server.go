@@ -141,7 +141,8 @@ type Capital interface {
 	Backup(ctx context.Context, c node.Consistency) (*record.Backup, error)
 }
 
-// Options are the settings of the interface. Page, Chaos, Reach, Gather, SetAside, Unsaved and Unrepaired can be nil.
+// Options are the settings of the interface. Page, Chaos, Reach, Gather, SetAside, SetAsideUnread, Unsaved and
+// Unrepaired can be nil.
 type Options struct {
 	// Identify returns the capital in the certificate of a request's client. If it returns an
 	// error, the client can use only the routes that need no certificate, such as /v1/health.
@@ -182,6 +183,7 @@ type Options struct {
 	CertificateUntil func() time.Time      // when the capital's certificate ends
 	Unsaved          func() string         // see Status.Unsaved
 	SetAside         func() []SetAside     // see Status.SetAside
+	SetAsideUnread   func() []string       // see Status.SetAsideUnread
 	Unrepaired       func() string         // why a fork is not repaired, or ""; the status adds it to the reason of the fork
 	Chaos            func(Fault)           // causes or ends a fault; if it is nil, there is no /v1/chaos
 	Page             http.Handler          // serves a web page about the conference at /page/ and /page/events; it gets these paths without /page

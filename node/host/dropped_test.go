@@ -39,6 +39,9 @@ func TestASetAsideRecordIsReadUntilThatSucceeds(t *testing.T) {
 			if reads != want {
 				t.Fatalf("got %d reads, want %d", reads, want)
 			}
+			if unread := a.unread(); (len(unread) == 1) != (want < 3) {
+				t.Errorf("after %d reads, the unread records are %q", reads, unread)
+			}
 			time.Sleep(longestRereadPause) // on the simulated clock
 		}
 		got := a.latest()

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
@@ -21,8 +22,11 @@ type members struct {
 }
 
 // members asks all capitals for their status, and the best informed of them for the record's list.
-func (c *Client) members(ctx context.Context) *members {
-	machines := c.Machines(ctx, c.Peers)
+func (c *Client) members(ctx context.Context) *members { return c.membersWithin(ctx, noLimit) }
+
+// membersWithin is like members. Once a node has answered, it waits at most for "patience" for another one.
+func (c *Client) membersWithin(ctx context.Context, patience time.Duration) *members {
+	machines := c.machinesWithin(ctx, c.Peers, statusTime, patience)
 	var informed []Peer
 	for _, x := range bestInformed(machines) {
 		informed = append(informed, c.Peers[slices.IndexFunc(c.Peers, func(p Peer) bool { return p.Capital == x.ID })])
@@ -30,12 +34,12 @@ func (c *Client) members(ctx context.Context) *members {
 	limited, cancel := context.WithTimeout(ctx, statusTime)
 	defer cancel()
 	list, _ := c.Interfaces(informed...).Capitals(limited, node.Local) // without a record, the settings are all that is known
-	return c.membersBy(ctx, machines, list.Capitals)
+	return c.membersBy(ctx, machines, list.Capitals, patience)
 }
 
 // membersBy joins the status of the machines and the capitals of a record. It asks the capitals that
 // were admitted after the settings were written.
-func (c *Client) membersBy(ctx context.Context, machines []Machine, record []api.CapitalView) *members {
+func (c *Client) membersBy(ctx context.Context, machines []Machine, record []api.CapitalView, patience time.Duration) *members {
 	m := &members{machines: machines, peers: map[string]Peer{}, inRecord: len(record) > 0}
 	for _, p := range c.Peers {
 		m.peers[p.Capital] = p
@@ -45,7 +49,7 @@ func (c *Client) membersBy(ctx context.Context, machines []Machine, record []api
 		if v.Expelled {
 			m.expelled = append(m.expelled, v.ID)
 		} else if m.machine(v.ID) == nil {
-			m.machines = append(m.machines, c.askNewcomer(ctx, &v, m.peers))
+			m.machines = append(m.machines, c.askNewcomer(ctx, &v, m.peers, patience))
 		}
 	}
 	m.voters = votersOf(m.machines, record)
@@ -85,8 +89,13 @@ func (m *members) isExpelled(x *Machine) bool {
 
 // Sources returns the nodes to read from if the user names none: those of the members, beginning with the ones
 // that answer and have a record. If there is no such node, it returns all of Peers, also the expelled ones.
+// A node that does not respond gets only a share of the time until ctx ends, so that the caller can still read.
 func (c *Client) Sources(ctx context.Context) []Peer {
-	m := c.members(ctx)
+	patience := noLimit
+	if end, isLimited := ctx.Deadline(); isLimited {
+		patience = time.Until(end) / 4
+	}
+	m := c.membersWithin(ctx, patience)
 	var ready, others []Peer
 	for _, x := range m.machines {
 		p, hasAddress := m.peers[x.ID]
@@ -152,7 +161,7 @@ func votersOf(machines []Machine, record []api.CapitalView) (ids []string) {
 
 // askNewcomer asks for the status of a capital that is not in the settings, and adds it to peers. If
 // the capital's address is not known, the result has the state Unknown.
-func (c *Client) askNewcomer(ctx context.Context, v *api.CapitalView, peers map[string]Peer) Machine {
+func (c *Client) askNewcomer(ctx context.Context, v *api.CapitalView, peers map[string]Peer, patience time.Duration) Machine {
 	if v.API == "" {
 		const why = "the node's API address is not known yet; start the node, or try again in a moment if it is already running"
 		return Machine{ID: v.ID, State: Unknown, Why: why}
@@ -162,7 +171,7 @@ func (c *Client) askNewcomer(ctx context.Context, v *api.CapitalView, peers map[
 		return Machine{ID: v.ID, State: Unknown, Why: err.Error()}
 	}
 	peers[v.ID] = p
-	return c.Machines(ctx, []Peer{p})[0]
+	return c.machinesWithin(ctx, []Peer{p}, min(statusTime, patience), patience)[0]
 }
 
 // remember adds the newcomers among the members to Peers.

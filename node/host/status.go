@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"sync"
@@ -30,6 +31,8 @@ const (
 	// electionTime limits how long Status waits for a leader. If no majority of the voters in Raft
 	// has answered, the limit is lateTime.
 	electionTime = 5 * time.Second
+
+	noLimit time.Duration = math.MaxInt64
 )
 
 // The states of a capital. If none of the first seven applies, the state is that of the capital's
@@ -118,7 +121,8 @@ type Machine struct {
 	Unreachable []string `json:"unreachable,omitempty"` // ids of the running capitals between which and this one messages do not arrive
 	Slow        []string `json:"slow,omitempty"`        // see Network.TooSlow
 
-	SetAside []api.SetAside `json:"-"` // see api.Status.SetAside
+	SetAside       []api.SetAside `json:"-"` // see api.Status.SetAside
+	SetAsideUnread []string       `json:"-"` // see api.Status.SetAsideUnread
 
 	Refuses  bool     `json:"-"` // it runs, but refuses the client's certificate, whose capital was expelled
 	Hangs    bool     `json:"-"` // it did not answer in time
@@ -331,16 +335,21 @@ func (st *ConferenceStatus) count(m *members, n *Network) {
 // Machines asks capitals for their status, all at the same time. A capital that answers much later
 // than the others counts as down.
 func (c *Client) Machines(ctx context.Context, peers []Peer) []Machine {
+	return c.machinesWithin(ctx, peers, statusTime, noLimit)
+}
+
+// machinesWithin is like Machines, with a limit for the first answer and an upper limit for each later one.
+func (c *Client) machinesWithin(ctx context.Context, peers []Peer, first, later time.Duration) []Machine {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	began, late := time.Now(), time.AfterFunc(statusTime, cancel)
+	began, late := time.Now(), time.AfterFunc(first, cancel)
 	defer late.Stop()
 	all := make([]Machine, len(peers))
 	var work sync.WaitGroup
 	for i, p := range peers {
 		work.Go(func() {
 			if all[i] = c.askMachine(ctx, p); all[i].Answered() {
-				late.Reset(max(lateTime, 2*time.Since(began)))
+				late.Reset(min(max(lateTime, 2*time.Since(began)), later))
 			}
 		})
 	}
@@ -364,7 +373,7 @@ func (c *Client) askMachine(ctx context.Context, p Peer) Machine {
 	}
 	x.Name, x.Role, x.PID, x.Data, x.History = a.Name, a.Role, a.PID, a.Data, a.History
 	x.State, x.AppliedIndex, x.Sequence, x.StateHash = strings.ToLower(a.State), a.AppliedIndex, a.Sequence, a.StateHash
-	x.hashGo127, x.SetAside = a.StateHashGo127, a.SetAside
+	x.hashGo127, x.SetAside, x.SetAsideUnread = a.StateHashGo127, a.SetAside, a.SetAsideUnread
 	x.API, x.Raft, x.Leader, x.RaftTerm, x.voters, x.unsaved = a.API, a.Raft, a.Leader, a.RaftTerm, a.Voters, a.Unsaved
 	x.Version, x.CertificateUntil = a.Version, a.CertificateUntil
 	if a.CertificateUntil != 0 { // the first release does not say when its certificate ends

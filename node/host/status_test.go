@@ -18,7 +18,7 @@ func TestOnlyVotersMakeAMajority(t *testing.T) {
 		{"0 of 3 voters run", []api.CapitalView{{ID: "a"}, {ID: "b"}, {ID: "c", Votes: true}}, false},
 	} {
 		machines := []Machine{{ID: "a", State: leader}, {ID: "b", State: follower}, {ID: "c", State: Down}, {ID: "d", State: Down}, {ID: "e", State: Down}}
-		st, m := &ConferenceStatus{}, new(Client).membersBy(t.Context(), machines, tt.record)
+		st, m := &ConferenceStatus{}, new(Client).membersBy(t.Context(), machines, tt.record, noLimit)
 		if st.count(m, networkOf(m)); st.HasMajority() != tt.want {
 			t.Errorf("%s: HasMajority = %t, want %t", tt.name, st.HasMajority(), tt.want)
 		}
