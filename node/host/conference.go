@@ -37,6 +37,8 @@ type Conference struct {
 	Charter *terms.Charter // the charter on which the conference was founded
 	Configs []*Config      // the capitals' settings, in the charter's order; capitals that were admitted later come last
 
+	Unreadable []UnreadableConfig // the folders that Configs lacks; only OpenReadable sets it
+
 	locked *system.Mark // the file that Lock has locked; nil before
 	around *system.Mark // the folder of that file
 }
@@ -51,6 +53,16 @@ func IsConference(folder string) bool {
 // OpenConference reads the folder of a conference. Folders of capitals can be missing: see
 // [Conference.Missing].
 func OpenConference(folder string) (*Conference, error) {
+	c, err := OpenReadable(folder)
+	if err == nil && len(c.Unreadable) > 0 {
+		return nil, inputf("%v", c.Unreadable[0].Err)
+	}
+	return c, err
+}
+
+// OpenReadable is like [OpenConference], but lists the settings that cannot be read in Unreadable.
+// Configs is empty if none can be read. Such a conference can only be stopped.
+func OpenReadable(folder string) (*Conference, error) {
 	if err := checkExists(folder); err != nil {
 		return nil, err
 	}
@@ -64,11 +76,11 @@ func OpenConference(folder string) (*Conference, error) {
 		return nil, inputf(`%s is a node directory, not a cluster directory. To start this node, run %s`,
 			folder, advice.Command("node", "--config", filepath.Join(folder, ConfigFile)))
 	}
-	all, err := Configs(folder)
+	all, unreadable, err := ReadableConfigs(folder)
 	if err != nil {
 		return nil, err
 	}
-	return &Conference{Folder: folder, Charter: charter, Configs: all}, nil
+	return &Conference{Folder: folder, Charter: charter, Configs: all, Unreadable: unreadable}, nil
 }
 
 func checkExists(folder string) error {
@@ -108,7 +120,7 @@ func whyNoConfigs(folder string) error {
 func (c *Conference) Missing() []string {
 	var ids []string
 	for _, x := range c.Charter.Capitals {
-		if !slices.ContainsFunc(c.Configs, func(config *Config) bool { return config.Capital == x.ID }) {
+		if !slices.ContainsFunc(c.nodes(), func(config *Config) bool { return config.Capital == x.ID }) {
 			ids = append(ids, x.ID)
 		}
 	}
@@ -133,21 +145,30 @@ func (c *Conference) CheckFounding() error {
 // Configs reads the settings of capitals. The folder can be that of a conference, or of one
 // capital. The settings are in the charter's order. Capitals that were admitted later come last.
 func Configs(folder string) ([]*Config, error) {
+	all, unreadable, err := ReadableConfigs(folder)
+	if len(unreadable) > 0 {
+		return nil, inputf("%v", unreadable[0].Err)
+	}
+	return all, err
+}
+
+// ReadableConfigs is like [Configs], but a file that cannot be read is no error, even if no other is left.
+func ReadableConfigs(folder string) (all []*Config, unreadable []UnreadableConfig, err error) {
 	if err := checkExists(folder); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	files, _ := fs.Glob(os.DirFS(folder), ConfigFile) // an error would mean that the pattern is wrong
 	if len(files) == 0 {
 		files, _ = fs.Glob(os.DirFS(folder), "*/"+ConfigFile)
 	}
 	if len(files) == 0 {
-		return nil, whyNoConfigs(folder)
+		return nil, nil, whyNoConfigs(folder)
 	}
-	var all []*Config
 	for _, file := range files {
 		c, err := LoadConfig(filepath.Join(folder, file))
 		if err != nil {
-			return nil, inputf("%v", err)
+			unreadable = append(unreadable, unreadableConfig(filepath.Join(folder, filepath.Dir(file)), err))
+			continue
 		}
 		all = append(all, c)
 	}
@@ -162,7 +183,7 @@ func Configs(folder string) ([]*Config, error) {
 		return cmp.Or(index(a)-index(b), strings.Compare(a.Capital, b.Capital), a.folderRank()-b.folderRank())
 	})
 	// If a capital's folder was copied, only one of the copies may run: the one with the capital's name.
-	return slices.CompactFunc(all, func(a, b *Config) bool { return a.Capital == b.Capital }), nil
+	return slices.CompactFunc(all, func(a, b *Config) bool { return a.Capital == b.Capital }), unreadable, nil
 }
 
 // folderRank is 0 if a capital's folder has a name that Init can give it, and 1 otherwise.

@@ -27,7 +27,7 @@ func (c *Conference) Stop(ctx context.Context, notices io.Writer) (stopped []str
 
 // stop is Stop without the charter. Messages call the conference by the parameter "name".
 func (c *Conference) stop(ctx context.Context, name string, notices io.Writer) (foundStarter bool, stopped []string, err error) {
-	for _, config := range c.Configs {
+	for _, config := range c.nodes() {
 		if pid, err := config.PID(); err == nil && pid != 0 {
 			resume(pid)
 		}
@@ -41,13 +41,14 @@ func (c *Conference) stop(ctx context.Context, name string, notices io.Writer) (
 
 // StopCapitals is like [Conference.Stop], but leaves the process that has started the capitals.
 func (c *Conference) StopCapitals(ctx context.Context, notices io.Writer) (stopped []string, err error) {
-	found, errs := make([]bool, len(c.Configs)), make([]error, len(c.Configs))
+	nodes := c.nodes()
+	found, errs := make([]bool, len(nodes)), make([]error, len(nodes))
 	var all sync.WaitGroup
-	for i, config := range c.Configs {
+	for i, config := range nodes {
 		all.Go(func() { found[i], errs[i] = stopHolder(ctx, config.Capital, config.lockPath(), notices) })
 	}
 	all.Wait()
-	for i, config := range c.Configs {
+	for i, config := range nodes {
 		if found[i] {
 			stopped = append(stopped, config.Capital)
 		}

@@ -26,7 +26,11 @@ func Makers(c *cli.Context) ([]string, error) {
 	}
 	var configs []*host.Config
 	if who.Data != "" {
-		configs, _ = host.Configs(who.Data) // FindCapital reports the error
+		var unreadable []host.UnreadableConfig
+		configs, unreadable, _ = host.ReadableConfigs(who.Data) // FindCapital reports the error
+		for _, x := range unreadable {                          // a group must not silently lose a member
+			configs = append(configs, &host.Config{Capital: x.Capital})
+		}
 	}
 	names := namesAt(as, configs)
 	ids, err := names.Makers(as)

@@ -120,7 +120,7 @@ func PlanIn(state *api.State, id string) (plan terms.PlanView, found bool) {
 }
 
 // actsForOne reports whether it is clear which capital the user speaks for.
-func (s *Session) actsForOne() bool { return s.Named || len(s.Configs) <= 1 }
+func (s *Session) actsForOne() bool { return s.Named || len(s.Configs)+len(s.unusableCapitals()) <= 1 }
 
 // ReadOpenPlans reads each open plan of a state again at the capital's own node, which then knows
 // what the capital has seen. It keeps a plan of which that node has only an earlier version.

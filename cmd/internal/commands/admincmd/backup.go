@@ -76,6 +76,9 @@ func keysText(s *connect.Session) string {
 	for _, config := range s.Configs {
 		told += "\n  " + text.OneLine(filepath.Join(config.IdentityFolder(), "signing.key"))
 	}
+	for _, x := range s.Unreadable {
+		told += "\n  " + text.OneLine(filepath.Join(x.Folder, "signing.key"))
+	}
 	return told
 }
 

@@ -37,9 +37,19 @@ func DownCommand(e *console.Env) *cli.Command {
 			if err := connect.RefuseIfPlayed(c, folder); err != nil {
 				return err
 			}
-			conference, err := host.OpenConference(folder)
+			conference, err := host.OpenReadable(folder)
 			if err != nil {
 				return err
+			}
+			if len(conference.Unreadable) > 0 {
+				e.PrintErr("parley: warning: %s", connect.RepairAdvice(conference.Configs, conference.Unreadable))
+			}
+			if len(conference.Configs) == 0 { // the locks are enough to stop the nodes, but no node can be asked
+				stopped, err := conference.Stop(c.Context, e.Notices())
+				if err != nil {
+					return err
+				}
+				return printStopped(e, conference, stopped)
 			}
 			for _, config := range conference.Configs { // if a process was just killed, RunningPID waits until it has ended
 				if _, err := config.RunningPID(c.Context); err != nil {
@@ -60,12 +70,16 @@ func DownCommand(e *console.Env) *cli.Command {
 			if elsewhere := connect.RunningElsewhere(c.Context, conference); elsewhere != nil {
 				e.PrintErr("parley: %v, so it was not stopped. %s", elsewhere, connect.StopAdvice(elsewhere))
 			}
-			if len(stopped) == 0 {
-				return e.Print("no nodes were running in %s\n", conference.Charter.Conference)
-			}
-			return e.Print("stopped %s\n", strings.Join(stopped, ", "))
+			return printStopped(e, conference, stopped)
 		},
 	}
+}
+
+func printStopped(e *console.Env, c *host.Conference, stopped []string) error {
+	if len(stopped) == 0 {
+		return e.Print("no nodes were running in %s\n", c.Charter.Conference)
+	}
+	return e.Print("stopped %s\n", strings.Join(stopped, ", "))
 }
 
 // reportStrays looks for founders that still run on this machine, although their folders are gone,

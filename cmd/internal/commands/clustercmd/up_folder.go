@@ -81,7 +81,7 @@ func conference(ctx context.Context, e *console.Env, c *cli.Context) (*host.Conf
 		}
 	}
 	conference, err := host.OpenConference(folder)
-	err = connect.WithLostClusterAdvice(err, folder)
+	err = connect.WithLostClusterAdvice(connect.WithRepairAdvice(err, folder), folder)
 	if err == nil && c.NArg() > 1 {
 		err = launch.CheckResume(conference, s, c.IsSet)
 		s = nil // the cluster keeps its own scenario

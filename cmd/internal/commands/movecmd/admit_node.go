@@ -109,7 +109,7 @@ func (mm *memberMove) startNode(x *terms.Capital) error {
 	if mm.s.Folder == "" || os.Remove(filepath.Join(folder, startFile)) != nil {
 		return nil
 	}
-	conference, err := host.OpenConference(mm.s.Folder)
+	conference, err := host.OpenReadable(mm.s.Folder)
 	if err != nil {
 		return err
 	}

@@ -38,6 +38,9 @@ func answerText(e *console.Env, c *cli.Context, s *connect.Session, m *terms.Mov
 		}
 		row = words.NoAnswer(cmp.Or(word, "NOT RECORDED:"), m, style)
 		reason := report.Clean(a.Reason)
+		if a.Outcome == node.Unknown { // advice can have a line for each step; a refusal can quote a user's text
+			reason = text.Clean(a.Reason)
+		}
 		if !strings.HasPrefix(reason, m.Capital) { // an id keeps its spelling
 			reason = text.UpperFirst(reason)
 		}
