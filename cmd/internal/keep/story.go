@@ -16,6 +16,7 @@ type act struct {
 	move  *terms.Move
 	entry *terms.Entry // nil if the move was not recorded
 
+	isQueued  bool // it was due at its time, but its entry came only after a repair
 	isLeftOut bool // it changed nothing, and would in a script
 }
 
@@ -37,6 +38,8 @@ type story struct {
 	members  []string
 	voters   []string
 	cut      map[[2]string]bool // by sender and receiver
+
+	retries map[*terms.Entry]bool // the entries of queued moves, which have their acts already
 }
 
 // seat is a capital in the vote on a plan.
@@ -45,13 +48,17 @@ type seat struct{ plan, capital string }
 // storyOf takes notes that [notes.Place] has returned.
 func storyOf(record []terms.Entry, noted []notes.Note) *story {
 	s := &story{lags: map[string]terms.Duration{}, expelled: map[string]bool{}, hasLost: map[seat]bool{}}
-	s.cut = map[[2]string]bool{}
+	s.cut, s.retries = map[[2]string]bool{}, map[*terms.Entry]bool{}
 	for _, c := range record[0].Move.Charter.Capitals {
 		s.admit(&c)
 	}
 	for i := range record {
 		for ; len(noted) > 0 && noted[0].Length <= uint64(i); noted = noted[1:] {
-			s.takeNote(&noted[0], min(noted[0].Time, record[i].Move.Time))
+			at := noted[0].Time
+			if !s.retries[&record[i]] { // a move that has waited in a log is dated before its repair
+				at = min(at, record[i].Move.Time)
+			}
+			s.takeNote(&noted[0], at)
 		}
 		s.takeEntry(&record[i])
 	}
@@ -94,7 +101,11 @@ func (s *story) takeEntry(e *terms.Entry) {
 	if m.Verb.HasNoCapital() || m.Verb == terms.VerbClock || m.Verb == terms.VerbRekey {
 		return
 	}
-	s.add(act{at: m.Time, move: m, entry: e, isLeftOut: s.expelled[m.Capital]})
+	if s.retries[e] {
+		s.earliest = max(s.earliest, m.Time)
+	} else {
+		s.add(act{at: m.Time, move: m, entry: e, isLeftOut: s.expelled[m.Capital]})
+	}
 	if m.IsAnswer() && !e.Result.Refused {
 		delete(s.hasLost, seat{m.Plan, m.Capital})
 	}
@@ -114,6 +125,11 @@ func (s *story) takeEntry(e *terms.Entry) {
 func (s *story) takeNote(n *notes.Note, at terms.Instant) {
 	if n.Fault != nil {
 		s.addFault(n.Fault, at)
+		return
+	}
+	if e := n.Retry; e != nil {
+		s.add(act{at: at, move: &e.Move, entry: e, isQueued: true, isLeftOut: s.expelled[e.Move.Capital]})
+		s.retries[e] = true
 		return
 	}
 	if n.IsRefused() || s.expelled[n.Move.Capital] {

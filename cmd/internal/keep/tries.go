@@ -92,11 +92,15 @@ func (all tries) at(plan string, length uint64, version int) (found *try) {
 func (all tries) address(acts []act) {
 	var length uint64
 	for i, a := range acts {
+		committedAt := length
 		if a.entry != nil {
-			length = a.entry.Result.Sequence
+			committedAt = a.entry.Result.Sequence
+		}
+		if !a.isQueued { // the entry of a queued move comes after those of the next acts
+			length = committedAt
 		}
 		if a.move != nil && all[a.move.Plan] != nil {
-			acts[i].move = all.addressed(a.move, all.at(a.move.Plan, length, a.move.Version))
+			acts[i].move = all.addressed(a.move, all.at(a.move.Plan, committedAt, a.move.Version))
 		}
 		if a.move != nil && a.move.Draft != nil {
 			acts[i].move = all.replacingLastTries(*acts[i].move)

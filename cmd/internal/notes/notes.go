@@ -48,6 +48,8 @@ type Note struct {
 	// Place derives these. They are not stored.
 	Stopped  []string `json:"-"` // those of Down that have not run since the whole cluster was stopped
 	IsRepeat bool     `json:"-"` // the move is a vote that counted already, so its failure has lost nothing
+
+	Retry *terms.Entry `json:"-"` // the entry of a queued move that was committed later
 }
 
 // IsRefused reports whether the note's move was refused, as opposed to lost through a failure.

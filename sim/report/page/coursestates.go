@@ -190,6 +190,9 @@ func (l *Live) course() *course {
 	facts := len(p.Spans)
 	p.addObserved()
 	p.Spans = append(p.Spans[:facts], l.withNoted(p.Spans[facts:], run)...)
+	if l.skipped > 0 {
+		p.Bands = l.withoutStaleParts(p)
+	}
 	p.trimStalls(l.entries)
 	l.addExpulsions(p)
 	return &p.course
