@@ -24,4 +24,7 @@ type LiveCluster struct {
 	EarlierPlans  []string `json:"earlier_plans,omitempty"` // left out, also from the terms in force
 	OpenEnded     bool     `json:"open_ended"`              // the run ended after its last move or fault, not at a horizon
 	Differences   []string `json:"differences,omitempty"`   // sentences on how and why the simulator's result differs
+
+	// Shift is how many seconds the cluster's times are ahead of the file's. A report's text subtracts it.
+	Shift int64 `json:"-"`
 }

@@ -15,6 +15,8 @@ type noting struct {
 	note    noteFunc
 	read    int        // items of the timeline
 	waiting []sim.Item // of moves that are not noted yet, because the script still holds them
+
+	finished []sim.Item // the timeline after the last event that nothing has disturbed
 }
 
 // Note passes on what is new in a report, as if each fault and each failed move had been typed.
@@ -31,6 +33,7 @@ func (w *attached) Note(r *sim.Report, down, noQuorum []string) {
 	if w.hasEnded() { // then moves fail without any fault
 		return
 	}
+	w.finished = r.Timeline
 	var held []sim.Item
 	for _, it := range w.waiting {
 		if it.Move.Unreleased {
@@ -45,6 +48,9 @@ func (w *attached) Note(r *sim.Report, down, noQuorum []string) {
 	}
 	w.waiting = held
 }
+
+// Finished returns the timeline up to the last event that was over before the run was interrupted or disturbed.
+func (w *attached) Finished() []sim.Item { return w.finished }
 
 // asTyped returns the fault commands that would have had the effect of an item.
 func (w *attached) asTyped(it *sim.Item) []*scenarios.Fault {

@@ -13,7 +13,7 @@ import (
 
 // Machines returns what the machines of a run did. Nothing in it is a decision of the parties.
 func Machines(run *Run) []Line {
-	r, w := run.Report, WordsIn(run.Scenario)
+	r, w := run.Report, WordsIn(run.Scenario).inFileTimes(run.Report)
 	w.book.Know(run.known())
 	var lines []Line
 	say := func(format string, args ...any) {
@@ -58,7 +58,7 @@ func Machines(run *Run) []Line {
 
 // nodeNotes returns what a reader must know about the nodes of a run, and no row says.
 func nodeNotes(run *Run) (lines []Line) {
-	r, w := run.Report, WordsIn(run.Scenario)
+	r, w := run.Report, WordsIn(run.Scenario).inFileTimes(run.Report)
 	say := func(format string, args ...any) {
 		lines = append(lines, Line{Text: fmt.Sprintf(format, args...), Machine: true})
 	}

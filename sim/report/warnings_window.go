@@ -16,7 +16,7 @@ func (w warner) howToBeInTime(x *surprise.Surprise) string {
 	if x.Kind == surprise.ClosedEarly && longer != "" {
 		return "to keep the vote open, " + longer
 	}
-	when := "at " + w.scenario.WriteTime(x.Ended.Sub(w.scenario.Start))
+	when := "at " + w.scriptTime(x.Ended.Sub(w.scenario.Start))
 	if w.inRows {
 		when = "on " + w.since(x.Ended)
 	}

@@ -24,6 +24,7 @@ type Words struct {
 	latest   int                             // if not 0: only this many violations and accusations are listed, the latest ones
 	omitted  func(plan, capital string) bool // see Omitting; can be nil
 	adviser  Adviser                         // can be nil
+	shift    terms.Instant                   // is subtracted from each time that is written: see [sim.LiveCluster]
 	naming   *naming
 	memory
 
@@ -65,6 +66,14 @@ func WordsIn(s *scenarios.Scenario) Words {
 
 // WordsFor returns the [Words] for the end of a run: they have taken its whole record, and know its faults.
 func WordsFor(r *sim.Report) Words { return WordsIn(r.Scenario).atEnd(r, account.RunOf(r.Scenario, r)) }
+
+// inFileTimes returns Words that give a run on a live cluster the times that its file has.
+func (w Words) inFileTimes(r *sim.Report) Words {
+	if r != nil && r.Live != nil {
+		w.shift = terms.Instant(r.Live.Shift)
+	}
+	return w
+}
 
 func (w Words) atEnd(r *sim.Report, known *account.Run) Words {
 	w.after(r.Record, known).book.End(r.EndedAt)

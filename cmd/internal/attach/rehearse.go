@@ -40,11 +40,17 @@ func (t *target) rehearse(ctx context.Context, fits bool) error {
 	}
 	t.horizon = written.Scenario.Horizon
 	moved := t.onCluster(written.Scenario, start)
+	if !t.checkTermLimits(moved) {
+		return nil
+	}
 	if moved.Openings, err = openingsOf(written); err != nil {
 		return err
 	}
 	if t.rehearsed, err = t.simulate(ctx, moved); err != nil {
 		return err
+	}
+	if !t.checkMoveLimits(written) {
+		return nil
 	}
 	changes := differences(t.rehearsed, written)
 	if changes != nil {
@@ -197,6 +203,10 @@ func (t *target) checkAfterRecord() {
 		if result.Code == e.Result.Code && slices.EqualFunc(result.Events, e.Result.Events, isAlike) {
 			continue
 		}
+		if isPastLimit(result.Code) {
+			t.refusePastLimit(&e.Move, result.Reason)
+			return
+		}
 		effect := "have a different effect"
 		if result.Refused {
 			effect = "be refused: " + result.Reason
@@ -228,10 +238,12 @@ func (t *target) checkRaces(r *sim.Report) {
 		case isJustBefore(next.Time, due):
 			t.refuse("The move %q by %s comes at a deadline, or less than 30 seconds before it. A cluster's clock "+
 				"keeps running, so the move could be late. Make it a minute earlier.",
-				strings.TrimSpace(string(next.Verb)+" "+next.Plan), next.Capital)
+				moveName(next), next.Capital)
 		}
 	}
 }
+
+func moveName(m *terms.Move) string { return strings.TrimSpace(string(m.Verb) + " " + m.Plan) }
 
 func isJustBefore(a, b terms.Instant) bool { return a <= b && b.Sub(a) < margin }
 

@@ -28,12 +28,18 @@ func runAttached(e *console.Env, c *cli.Context) error {
 	if err != nil {
 		return errors.Join(fail(err), refusalOfInvalid(err, c.String("data")))
 	}
-	r, left, err := attach.Run(c.Context, e, c.String("data"), sources[0], console.SeedOf(c, sources[0].Scenario))
+	seed := console.SeedOf(c, sources[0].Scenario)
+	r, left, err := attach.Run(c.Context, e, c.String("data"), sources[0], seed)
 	if left != "" {
 		defer e.PrintErr("%s", strings.TrimSpace(e.Wrap(c, left)))
 	}
 	if err != nil {
-		return console.Exit(sim.Status(e.Report(fail(err)))) // printed here, to come before the state of the cluster
+		status := sim.Status(e.Report(fail(err))) // printed here, to come before the state of the cluster
+		if status != sim.StatusUnknown || !c.Bool("json") {
+			return console.Exit(status)
+		}
+		unfinished := report.Run{Scenario: sources[0].Scenario, Seed: seed, On: string(sim.Cluster), Err: err}
+		return errors.Join(e.PrintJSON(report.JSON([]report.Run{unfinished})), console.Exit(status))
 	}
 	runs := []report.Run{runOf(c, sources[0], []worker.Result{{Report: r}})}
 	runs[0].Scenario, runs[0].On = r.Scenario, r.On

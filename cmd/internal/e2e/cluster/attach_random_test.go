@@ -3,11 +3,13 @@
 package cluster
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"os"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -108,6 +110,38 @@ func randomScript(random *rand.Rand) (script string, hour int) {
 	return script + fmt.Sprintf("  - {at: %dh, say: enough, by: north}\n", hour), hour
 }
 
+// stepTimes returns each move, fault and repair in the table of a report as its time and its capital or text.
+func stepTimes(t *testing.T, r harness.CommandResult) (steps []string) {
+	t.Helper()
+	head := regexp.MustCompile(`(?m)^(.*AT +)INDEX +WHO.*\n((?:.+\n)+)`).FindStringSubmatch(r.Out)
+	if head == nil {
+		t.Fatalf("status %d, and no table:\n%s%s", r.Status, r.Out, r.Stderr)
+	}
+	step := regexp.MustCompile(`^ *(?:\d+|waits|refused) +(North|South|Isle)|^── ((?:fault|repair): [^─]+)`)
+	width, at := len(head[1]), ""
+	for row := range strings.Lines(head[2]) {
+		at = cmp.Or(strings.TrimSpace(row[:width]), at) // a row leaves out the time of the row above
+		if found := step.FindStringSubmatch(strings.TrimSpace(row[width:])); found != nil {
+			steps = append(steps, at+": "+found[1]+strings.TrimSpace(found[2]))
+		}
+	}
+	slices.Sort(steps)
+	return steps
+}
+
+// wantTimesOfSimulator runs a file on a new cluster, whose clock shows the present time of day.
+func wantTimesOfSimulator(t *testing.T, rule, body, simulated string) {
+	m := upForScripts(t, "--rule", rule, "--window", "2d")
+	want := stepTimes(t, harness.RunInProcess(t, "run", m.file(simulated), "--width", "200"))
+	result := m.run(body, "--width", "200")
+	if got := stepTimes(t, result); len(want) < 5 || !slices.Equal(got, want) {
+		t.Errorf("the cluster has\n%q\nbut the simulator has\n%q", got, want)
+	}
+	if !regexp.MustCompile(`is \d{4}-\d\d-\d\d.\d\d:\d\d.UTC on the cluster`).MatchString(result.Out) {
+		t.Errorf("the cluster's date is missing:\n%s", result.Out)
+	}
+}
+
 func TestScriptOnClusterIsRefusedOrAgreesWithSimulator(t *testing.T) {
 	t.Parallel()
 	seeds := depth.Seeds(uint64(30))
@@ -119,7 +153,6 @@ func TestScriptOnClusterIsRefusedOrAgreesWithSimulator(t *testing.T) {
 			t.Parallel()
 			random := rand.New(rand.NewPCG(seed, 1))
 			rule := []string{"unanimous", "majority"}[random.IntN(2)]
-			m := upForScripts(t, "--rule", rule, "--window", "2d")
 			script, lastHour := randomScript(random)
 			body := "procedure: {rule: " + rule + ", window: 2d}\n" + script
 			simulated := body + fmt.Sprintf("horizon: %dh", lastHour)
@@ -128,6 +161,12 @@ func TestScriptOnClusterIsRefusedOrAgreesWithSimulator(t *testing.T) {
 				simulated = body
 			}
 			t.Log(body)
+			t.Run("times", func(t *testing.T) {
+				t.Parallel()
+				start := []string{"start: 2025-03-01 10:30\n", "", ""}[seed%3]
+				wantTimesOfSimulator(t, rule, start+body, start+simulated)
+			})
+			m := upForScripts(t, "--rule", rule, "--window", "2d")
 			if isUsed := seed%2 == 0; isUsed {
 				m.Want(0, "propose earlier --set buffer-zone=wide --lasts 20d --as south")
 				m.Want(0, "skip 1d")

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"syscall"
 	"testing"
@@ -39,6 +40,18 @@ func TestScriptRefusalsChangeNothing(t *testing.T) {
 		"script: [{consent: earlier, by: north}]":                        {"cannot vote on a plan"},
 	} {
 		m.wantRefusal(2, body, reasons...)
+	}
+
+	long := strings.Repeat("word ", 1000)
+	for body, limit := range map[string]string{
+		"script: [{propose: truce, terms: {annex: " + long + "}, by: north}]":      "4096 bytes",
+		proposal + "- {amend: truce, set: {annex: " + long + "}, by: south}":       "4096 bytes",
+		"script: [{propose: truce, terms: {? " + long[:1200] + ": x}, by: north}]": "1024 bytes",
+	} {
+		output := m.wantRun(2, body, "a limit of the cluster", limit, "Nothing was changed")
+		if strings.Contains(output, "--fresh") {
+			t.Errorf("a new cluster would have the same limit: %s", output)
+		}
 	}
 
 	refusal := m.run(proposal, "--rule", "majority").Stderr
@@ -100,11 +113,28 @@ func TestScriptLeavesItsFaultsAndLostMoves(t *testing.T) {
 // pausedScript starts a long script that crashes Isle's node, and pauses its process after the proposal.
 func (m scriptedCluster) pausedScript(plan string) *harness.Process {
 	script := "script:\n- {at: day 1, crash: isle}\n- {at: day 1, propose: " + plan + ", by: north}\n" +
-		strings.Repeat("- {at: day 1, say: more, by: north}\n", 400) + "- {at: 1h, consent: " + plan + ", by: south}"
-	p := harness.StartParley(m.T, "run", m.file(script), "--data", m.Folder)
-	m.Eventually(0, "plan "+plan)
+		strings.Repeat("- {at: day 1, say: after "+plan+", by: north}\n", 400) + "- {at: 1h, consent: " + plan + ", by: south}"
+	p := harness.StartParley(m.T, "run", m.file(script), "--data", m.Folder, "--json")
+	m.Eventually(0, "record", "after "+plan) // then the proposal is a finished step
 	m.w.Check(p.Cmd.Process.Signal(syscall.SIGSTOP))
 	return p
+}
+
+// wantLastStep checks that a stopped pausedScript names its proposal or a statement, in its message and in JSON.
+func wantLastStep(t *testing.T, p *harness.Process) {
+	t.Helper()
+	output := strings.Join(p.Output, "\n")
+	var run struct {
+		Status int
+		Error  string
+	}
+	if err := json.Unmarshal([]byte(output), &run); err != nil || run.Status != 3 {
+		t.Fatalf("want JSON with status 3, got %v: %s", err, output)
+	}
+	named := regexp.MustCompile(`last step that finished was line \d+: "(propose \w+|say)" by north at day 1\.`)
+	if !named.MatchString(run.Error) || !named.MatchString(p.Stderr.String()) {
+		t.Errorf("the last step is not named: %s%s", output, &p.Stderr)
+	}
 }
 
 func TestDisturbedScriptStops(t *testing.T) {
@@ -132,6 +162,7 @@ func TestDisturbedScriptStops(t *testing.T) {
 			if !strings.Contains(p.Stderr.String(), d.reason) {
 				t.Errorf("want %q, got %s", d.reason, &p.Stderr)
 			}
+			wantLastStep(t, p)
 			m.Want(0, "plan truce --local --at north", "1 of the 3")
 		})
 	}
@@ -184,6 +215,9 @@ func TestKilledScriptLeavesAnOrdinaryCluster(t *testing.T) {
 		<-p.Ended
 		if signal == syscall.SIGINT && !strings.Contains(p.Stderr.String(), "parley restart") {
 			t.Errorf("the repair is not named: %s", &p.Stderr)
+		}
+		if signal == syscall.SIGINT {
+			wantLastStep(t, p)
 		}
 		m.Want(0, "record --keep "+m.w.Path(plan+".yaml"), fmt.Sprintf("and %d fault", i+1))
 		m.Want(0, "restart")
