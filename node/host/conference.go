@@ -183,6 +183,10 @@ func ReadableConfigs(folder string) (all []*Config, unreadable []UnreadableConfi
 		return cmp.Or(index(a)-index(b), strings.Compare(a.Capital, b.Capital), a.folderRank()-b.folderRank())
 	})
 	// If a capital's folder was copied, only one of the copies may run: the one with the capital's name.
+	for _, x := range unreadable {
+		rank := x.standIn().folderRank()
+		all = slices.DeleteFunc(all, func(c *Config) bool { return c.Capital == x.Capital && c.folderRank() > rank })
+	}
 	return slices.CompactFunc(all, func(a, b *Config) bool { return a.Capital == b.Capital }), unreadable, nil
 }
 

@@ -22,11 +22,14 @@ func unreadableConfig(folder string, err error) UnreadableConfig {
 	return x
 }
 
-// nodes returns Configs, and stand-ins for the unreadable settings. A stand-in is only enough to find a node's lock.
+// standIn returns settings that are only enough to find the node's folder and its lock.
+func (x UnreadableConfig) standIn() *Config { return &Config{Capital: x.Capital, folder: x.Folder} }
+
+// nodes returns Configs, and stand-ins for the unreadable settings.
 func (c *Conference) nodes() []*Config {
 	all := slices.Clone(c.Configs)
 	for _, x := range c.Unreadable {
-		all = append(all, &Config{Capital: x.Capital, folder: x.Folder})
+		all = append(all, x.standIn())
 	}
 	return all
 }

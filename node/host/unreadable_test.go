@@ -3,6 +3,7 @@ package host
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -46,5 +47,25 @@ func TestUnreadableSettingsAreListedBesideTheOthers(t *testing.T) {
 				t.Error("Configs has left out a node")
 			}
 		})
+	}
+}
+
+func TestACopyDoesNotReplaceANodeWithUnreadableSettings(t *testing.T) {
+	for _, damaged := range []string{"_ca", "copy"} {
+		folder := newConferenceWithCA(t)
+		if err := os.CopyFS(filepath.Join(folder, "copy"), os.DirFS(filepath.Join(folder, "_ca"))); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.Truncate(filepath.Join(folder, damaged, ConfigFile), 0); err != nil {
+			t.Fatal(err)
+		}
+		all, unreadable, err := ReadableConfigs(folder)
+		if err != nil || len(unreadable) != 1 {
+			t.Fatalf("%s is damaged: got %v, %v", damaged, unreadable, err)
+		}
+		isUsable := slices.ContainsFunc(all, func(c *Config) bool { return c.Capital == "ca" })
+		if isUsable != (damaged == "copy") {
+			t.Errorf("%s is damaged: the capital has settings: %v", damaged, isUsable)
+		}
 	}
 }

@@ -15,7 +15,9 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cmdline"
 	"github.com/parley-sim/parley/cmd/internal/commands/faultcmd"
 	"github.com/parley-sim/parley/cmd/internal/commands/scenariocmd"
+	"github.com/parley-sim/parley/cmd/internal/connect"
 	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/worker"
 )
 
@@ -55,7 +57,11 @@ func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.
 	if err != nil && !e.Began {
 		err = errors.Join(err, scenariocmd.ReplaceOldJUnit(e, args[1:], err))
 	}
-	return e.Report(err)
+	status := e.Report(err)
+	if status != 0 && connect.FoundUnreadable(app) { // scripts rely on this status for a damaged config.json
+		return int(sim.StatusInvalid)
+	}
+	return status
 }
 
 // App returns the commands and flags as package cli needs them.

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/hashicorp/raft"
+
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/advice"
@@ -18,7 +20,7 @@ import (
 // It has an expelled node's plans only if --at names that node. The notes stand before the plans.
 func (s *Session) MembersStatus(ctx context.Context) (st *host.ConferenceStatus, notes string) {
 	st = s.Status(ctx, s.Reader, s.Consistency)
-	missed := s.missedExpulsions(st)
+	missed, notes := s.missedExpulsions(st)
 	markExpelled(st, missed)
 	if member, found := s.memberToRead(st); found && s.At == "" && isReadAtExpelled(st) {
 		s.Reader = s.Interfaces(member)
@@ -62,11 +64,12 @@ func (s *Session) memberToRead(st *host.ConferenceStatus) (member host.Peer, fou
 }
 
 // missedExpulsions returns a sentence for each capital whose expulsion the status lacks, by its id.
-func (s *Session) missedExpulsions(st *host.ConferenceStatus) map[string]string {
+// The doubts have a line for each stored expulsion that may not be committed.
+func (s *Session) missedExpulsions(st *host.ConferenceStatus) (missed map[string]string, doubts string) {
 	if st.Consistency == "linearizable" || st.Network.Leader != "" { // the status is up to date
-		return nil
+		return nil, ""
 	}
-	missed := map[string]string{}
+	missed = map[string]string{}
 	// A stale node can reject a capital that was admitted again, so a rejection does not count against a majority.
 	if i := slices.IndexFunc(st.Capitals, func(x host.Machine) bool { return x.Refuses }); i >= 0 && s.actsForOne() && !st.HasMajority() {
 		missed[s.Config.Capital] = fmt.Sprintf("%s has been expelled, according to node %s.", s.Config.Capital, st.Capitals[i].ID)
@@ -74,15 +77,27 @@ func (s *Session) missedExpulsions(st *host.ConferenceStatus) map[string]string 
 	nodes := readNodes(s.stoppedAhead(st))
 	stored := latestRecord(nodes, "")
 	if stored == nil || st.History != "" && stored.Info.History != st.History || stored.Info.Sequence <= Furthest(st.Capitals).Sequence {
-		return missed
+		return missed, ""
 	}
-	witness := nodes[slices.IndexFunc(nodes, func(x storedNode) bool { return x.record == stored })].capital
+	witness := nodes[slices.IndexFunc(nodes, func(x storedNode) bool { return x.record == stored })]
 	for _, x := range st.Capitals {
-		if stored.State.IsExpelled(x.ID) {
-			missed[x.ID] = fmt.Sprintf("%s has been expelled, according to the record of the stopped node %s.", x.ID, witness)
+		switch {
+		case !stored.State.IsExpelled(x.ID):
+		case witness.hasRemoved(x.ID):
+			missed[x.ID] = fmt.Sprintf("%s has been expelled, according to the record of the stopped node %s.", x.ID, witness.capital)
+		case missed[x.ID] == "" && x.State != host.Expelled:
+			doubts += fmt.Sprintf("%s may have been expelled: the stopped node %s has stored that move, "+
+				"but its log does not show whether the move was committed.\n", x.ID, witness.capital)
 		}
 	}
-	return missed
+	return missed, doubts
+}
+
+// hasRemoved reports whether the last Raft configuration in a log lacks a node. A log can end with moves that were
+// never committed, but a leader removes a node only after it has applied the expulsion.
+func (log *storedLog) hasRemoved(id string) bool {
+	servers := log.configuration.Servers
+	return len(servers) > 0 && !slices.ContainsFunc(servers, func(x raft.Server) bool { return string(x.ID) == id })
 }
 
 // stoppedAhead returns the stopped nodes on this machine whose records are worth a replay, which can take seconds.

@@ -26,11 +26,8 @@ func Makers(c *cli.Context) ([]string, error) {
 	}
 	var configs []*host.Config
 	if who.Data != "" {
-		var unreadable []host.UnreadableConfig
-		configs, unreadable, _ = host.ReadableConfigs(who.Data) // FindCapital reports the error
-		for _, x := range unreadable {                          // a group must not silently lose a member
-			configs = append(configs, &host.Config{Capital: x.Capital})
-		}
+		readable, unreadable, _ := host.ReadableConfigs(who.Data) // FindCapital reports the error
+		configs = withUnreadable(readable, unreadable)
 	}
 	names := namesAt(as, configs)
 	ids, err := names.Makers(as)
@@ -74,6 +71,16 @@ func (s *Session) Expelled(ctx context.Context) (ids []string) {
 	return ids
 }
 
+// withUnreadable adds the ids of the nodes whose settings cannot be read. Without them, a group would
+// silently lose a member, and such an id could be taken for another capital's name.
+func withUnreadable(readable []*host.Config, unreadable []host.UnreadableConfig) []*host.Config {
+	all := slices.Clone(readable)
+	for _, x := range unreadable {
+		all = append(all, &host.Config{Capital: x.Capital})
+	}
+	return all
+}
+
 // namesAt returns the capitals and groups that some folders know. If a word is an id, the charter is not read.
 func namesAt(word string, configs []*host.Config) typed.Names {
 	charter := &terms.Charter{}
@@ -97,7 +104,7 @@ func WithCapitalsOf(charter terms.Charter, configs []*host.Config) *terms.Charte
 
 // capitalNamed returns the id of the one capital that a word names in the session's folder, or else the word.
 func (s *Session) capitalNamed(word string) string {
-	if ids, _ := namesAt(word, s.Configs).Makers(word); len(ids) == 1 {
+	if ids, _ := namesAt(word, withUnreadable(s.Configs, s.Unreadable)).Makers(word); len(ids) == 1 {
 		return ids[0]
 	}
 	return word

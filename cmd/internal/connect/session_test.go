@@ -7,6 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -21,5 +22,15 @@ func TestAnUnknownFieldMeansAnOldNode(t *testing.T) {
 		if !isFailure || got.Status != sim.StatusInvalid || !strings.Contains(got.Text, want) {
 			t.Errorf("%s: got %#v, want status 2 and %q", detail, err, want)
 		}
+	}
+}
+
+func TestTheIDOfAnUnreadableNodeNamesNoOtherCapital(t *testing.T) {
+	s := &Session{
+		Configs:    []*host.Config{{Capital: "north-east"}},
+		Unreadable: []host.UnreadableConfig{{Capital: "north_east"}},
+	}
+	if got := s.capitalNamed("north_east"); got != "north_east" {
+		t.Errorf("the move would be made for %s", got)
 	}
 }

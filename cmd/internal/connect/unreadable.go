@@ -1,7 +1,6 @@
 package connect
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -19,16 +18,20 @@ import (
 
 // This file words the way back from a config.json that cannot be read.
 
-type warnedKey struct{}
+// warnedKey is in the metadata of a cli.App whose command has warned of unreadable settings.
+const warnedKey = "unreadable settings"
 
-// warnOfUnreadable prints the advice once for a command, which can open several sessions.
-func (s *Session) warnOfUnreadable(c *cli.Context) {
-	if len(s.Unreadable) == 0 || c.Context.Value(warnedKey{}) != nil {
+// WarnOfUnreadable prints the advice once for a command, which can open several sessions.
+func WarnOfUnreadable(c *cli.Context, readable []*host.Config, unreadable []host.UnreadableConfig) {
+	if len(unreadable) == 0 || FoundUnreadable(c.App) {
 		return
 	}
-	c.Context = context.WithValue(c.Context, warnedKey{}, true)
-	fmt.Fprintln(c.App.ErrWriter, "parley: warning: "+s.UnreadableText())
+	c.App.Metadata[warnedKey] = true
+	fmt.Fprintln(c.App.ErrWriter, "parley: warning: "+repairAdvice(readable, unreadable))
 }
+
+// FoundUnreadable reports whether a command has continued without the settings of some node.
+func FoundUnreadable(app *cli.App) bool { return app.Metadata[warnedKey] != nil }
 
 // unusableCapitals returns the capitals that have a directory, but no readable settings.
 func (s *Session) unusableCapitals() (ids []string) {
@@ -40,8 +43,8 @@ func (s *Session) unusableCapitals() (ids []string) {
 	return ids
 }
 
-// UnreadableText is [RepairAdvice] for the session's directory.
-func (s *Session) UnreadableText() string { return RepairAdvice(s.Configs, s.Unreadable) }
+// UnreadableText is repairAdvice for the session's directory.
+func (s *Session) UnreadableText() string { return repairAdvice(s.Configs, s.Unreadable) }
 
 // WithRepairAdvice replaces the error from opening a cluster's directory if unreadable settings have caused it.
 func WithRepairAdvice(err error, folder string) error {
@@ -52,11 +55,11 @@ func WithRepairAdvice(err error, folder string) error {
 	if otherErr != nil || len(c.Unreadable) == 0 {
 		return err
 	}
-	return console.Usagef("%s", RepairAdvice(c.Configs, c.Unreadable))
+	return console.Usagef("%s", repairAdvice(c.Configs, c.Unreadable))
 }
 
-// RepairAdvice names each unreadable config.json, and says how to repair it. It is "" if there is none.
-func RepairAdvice(readable []*host.Config, unreadable []host.UnreadableConfig) string {
+// repairAdvice names each unreadable config.json, and says how to repair it. It is "" if there is none.
+func repairAdvice(readable []*host.Config, unreadable []host.UnreadableConfig) string {
 	var all []string
 	for _, x := range unreadable {
 		all = append(all, fmt.Sprintf("cannot read the settings of %s: %v.\n%s", x.Capital, x.Err, howToRepair(readable, x)))

@@ -41,9 +41,7 @@ func DownCommand(e *console.Env) *cli.Command {
 			if err != nil {
 				return err
 			}
-			if len(conference.Unreadable) > 0 {
-				e.PrintErr("parley: warning: %s", connect.RepairAdvice(conference.Configs, conference.Unreadable))
-			}
+			connect.WarnOfUnreadable(c, conference.Configs, conference.Unreadable)
 			if len(conference.Configs) == 0 { // the locks are enough to stop the nodes, but no node can be asked
 				stopped, err := conference.Stop(c.Context, e.Notices())
 				if err != nil {

@@ -10,7 +10,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/hashicorp/raft"
+	"go.uber.org/zap"
+
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
+	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/host"
 )
 
@@ -60,6 +64,11 @@ func TestAnUnreadableConfigDoesNotBlockTheOtherNodes(t *testing.T) {
 		}
 	}
 	harness.WantText(t, inOwnProcess(m, 2, "up", "--detach"), file, "To repair")
+	for _, command := range []string{"status", "status --json", "plans", "say hello --as birch --wait 100ms"} {
+		m.Want(2, command, file) // whatever else is wrong
+	}
+	m.Want(2, "plans --local --at ash", "ash's settings cannot be read")
+	m.Want(0, "backup --local -o "+backup, "No record could be read for ash")
 	if left, err := os.ReadFile(file); len(left) > 0 || err != nil {
 		t.Errorf("the file was changed to %q: %v", left, err)
 	}
@@ -85,6 +94,7 @@ func TestStatusMarksANodeThatMissedItsExpulsion(t *testing.T) {
 	m.Want(0, "isolate ash")
 	m.Want(0, "expel ash --as birch,cedar")
 	m.Want(0, "propose truce --set buffer=12 --as birch")
+	awaitVotersAt(t, filepath.Join(m.Folder, "birch"), 2)
 	wantMarked := func(flags string) string {
 		t.Helper()
 		told := m.Eventually(0, "status "+flags, "ash - expelled", "No plans are shown")
@@ -110,6 +120,46 @@ func TestStatusMarksANodeThatMissedItsExpulsion(t *testing.T) {
 	}
 	inOwnProcess(m, 0, "down")
 	m.Want(3, "status", "ash has been expelled")
+
+	// If a log ends with the expulsion, that move may never have been committed.
+	for _, folder := range stopped {
+		cutLastConfiguration(t, filepath.Join(folder, "data"))
+	}
+	inOwnProcess(m, 0, "restart", "ash")
+	if told := m.Eventually(0, "status --local", "ash may have been expelled"); strings.Contains(told, "ash - expelled") {
+		t.Errorf("the expulsion is shown as a fact: %s", told)
+	}
+}
+
+// awaitVotersAt waits until the Raft configuration of the node in a directory has some number of voters.
+func awaitVotersAt(t *testing.T, folder string, count int) {
+	config, err := host.LoadConfig(filepath.Join(folder, host.ConfigFile))
+	mustSucceed(t, err)
+	client, err := config.Client()
+	mustSucceed(t, err)
+	defer client.Close()
+	own := client.Interfaces(host.Peer{Capital: config.Capital, API: config.API.Address()})
+	harness.WaitUntil(t, "the voters have changed", func() bool {
+		st, err := own.Status(t.Context())
+		return err == nil && len(st.Voters) == count
+	})
+}
+
+// cutLastConfiguration makes a stopped node's log end before the removal of a voter, if it has one.
+func cutLastConfiguration(t *testing.T, data string) {
+	stores, err := disk.Open(data, zap.NewNop())
+	mustSucceed(t, err)
+	defer func() { mustSucceed(t, stores.Close()) }()
+	last, err := stores.Log.LastIndex()
+	mustSucceed(t, err)
+	for index := last; index > 1; index-- {
+		var entry raft.Log
+		mustSucceed(t, stores.Log.GetLog(index, &entry))
+		if entry.Type == raft.LogConfiguration && len(raft.DecodeConfiguration(entry.Data).Servers) == 2 {
+			mustSucceed(t, stores.Log.DeleteRange(index, last))
+			return
+		}
+	}
 }
 
 func TestStatusWarnsOfAnUnreadableSetAsideRecord(t *testing.T) {
