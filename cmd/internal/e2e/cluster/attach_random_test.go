@@ -178,6 +178,7 @@ func TestScriptOnClusterIsRefusedOrAgreesWithSimulator(t *testing.T) {
 			if got := scriptResultsOf(t, m.run(body, "--json")); !reflect.DeepEqual(got, want) {
 				t.Fatalf("the cluster has\n%+v\nbut the simulator has\n%+v", got, want)
 			}
+			m.wantMovesShownOnce(t, want)
 			if strings.Contains(m.Want(0, "record"), "earlier has EXPIRED") {
 				t.Error("the run has ended an earlier agreement")
 			}
