@@ -52,7 +52,7 @@ func fateOf(r *sim.Report, plan string) fate {
 	return fate{"adopted", Yes}
 }
 
-// mostPositions ends the search where nearly each minute has another outcome.
+// mostPositions ends the search where nearly each position has another outcome.
 const mostPositions = 400
 
 // strip answers the question "strip". Without Raft, it stops at the first position that the model cannot play.
@@ -69,9 +69,10 @@ func (e *Engine) strip(ctx context.Context, q *question, withRaft bool, progress
 	if err != nil {
 		return nil, err
 	}
-	from = (from + terms.Minute - 1) / terms.Minute * terms.Minute
-	to = max(from, to-to%terms.Minute)
-	search := strip.New[fate](from, to, d.moments())
+	unit := finestUnit(q.s)
+	from = (from + unit - 1) / unit * unit
+	to = max(from, to-to%unit)
+	search := strip.New[fate](from, to, unit, d.moments())
 	for range mostPositions {
 		at, more := search.Next()
 		if !more {
@@ -85,24 +86,32 @@ func (e *Engine) strip(ctx context.Context, q *question, withRaft bool, progress
 		}
 		outcome, err := d.fateAt(ctx, at)
 		if errors.Is(err, sim.ErrNeedsRaft) {
-			return outcomesOf(search, from, to), nil
+			return outcomesOf(search, from, to, unit), nil
 		} else if err != nil {
 			return nil, err
 		}
 		search.Note(at, outcome)
-		progress(outcomesOf(search, from, to)) // in a browser, this also lets a gesture in
+		progress(outcomesOf(search, from, to, unit)) // in a browser, this also lets a gesture in
 	}
-	whole := outcomesOf(search, from, to)
+	whole := outcomesOf(search, from, to, unit)
 	whole.IsWhole = true
 	return whole, nil
 }
 
-func outcomesOf(search *strip.Search[fate], from, to terms.Duration) *outcomes {
+// finestUnit returns the smallest step of a drag. The page has the same rule in snap.js.
+func finestUnit(s *scenarios.Scenario) terms.Duration {
+	if s.UsesSeconds {
+		return 1 // second
+	}
+	return terms.Minute
+}
+
+func outcomesOf(search *strip.Search[fate], from, to, unit terms.Duration) *outcomes {
 	o := &outcomes{Stretches: []stretch{}}
 	for _, s := range search.Stretches() {
 		o.Stretches = append(o.Stretches, stretch{int64(s.From), int64(s.To), s.Outcome})
 		o.HasGaps = o.HasGaps || s.From > from
-		from = s.To + terms.Minute
+		from = s.To + unit
 	}
 	o.HasGaps = o.HasGaps || from <= to
 	return o

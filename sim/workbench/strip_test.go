@@ -145,3 +145,32 @@ func TestTheStripFlipsAtTheDeadline(t *testing.T) {
 		t.Errorf("the model cannot play a one-way cut, but the strip is %+v", s)
 	}
 }
+
+func TestTheStripTriesSecondsIfTheScenarioUsesThem(t *testing.T) {
+	const stream = `format: 2
+capitals: [a, b, c]
+procedure: {rule: majority, window: 4s}
+script:
+  - {at: 0s, repeat: 3, every: 5s, propose: w, by: a}
+  - {at: 2s, repeat: 3, every: 5s, consent: w, by: b}
+  - {at: 6s, isolate: b, for: 6s}
+`
+	const from, to = 1, 15
+	e := newEngine()
+	for _, grip := range gripsOf(ask(t, e, "play", object{"text": stream}), "w-2") {
+		if grip["do"] != "move" {
+			continue
+		}
+		shown := stripOf(t, e, "strip-on-raft", stream, "w-2", grip, from, to)
+		if !shown.IsWhole || shown.HasGaps || len(shown.Stretches) < 2 {
+			t.Fatalf("%v: the strip is %+v", grip, shown)
+		}
+		for _, x := range shown.Stretches {
+			for _, at := range []int{x.From, x.To} {
+				if got := dropped(t, stream, "w-2", grip, at); got != x.Words {
+					t.Errorf("%v at %ds: the strip says %s, and Raft %s", grip, at, x.Words, got)
+				}
+			}
+		}
+	}
+}

@@ -2,7 +2,7 @@
 
 import { h } from "../../internal/web/dom.js";
 import { when } from "../../internal/web/time.js";
-import { onGrid, unitAt } from "./snap.js";
+import { finestUnit, onGrid, unitAt } from "./snap.js";
 
 /** @import {Geometry} from "../../internal/web/run/drawing.js" */
 /** @import {Lane} from "../../internal/web/run/frame.js" */
@@ -23,10 +23,11 @@ export class Adders {
    * @param {Run} run
    * @param {Played} played
    */
-  draw(geometry, { start, end, course }, played) {
+  draw(geometry, run, played) {
+    const { start, end, course } = run;
     const vote = course.spans.find((span) => span.kind === "open" && span.plan === geometry.plan) ?? { from: start, to: end };
     const middle = (vote.from + vote.to) / 2;
-    const unit = unitAt(geometry, geometry.xOf(middle));
+    const unit = unitAt(geometry, geometry.xOf(middle), finestUnit(run));
     const at = onGrid(middle, start, unit);
     const offers = geometry.lanes.flatMap((lane) => [
       { lane, to: at + unit, words: `Add a fault to ${lane.name}’s node`, isAllowed: played.lanes[lane.capital]?.fault },

@@ -60,7 +60,7 @@ export function share({ link, noLink, text, name, forTeacher }) {
     " To share with a party, choose Export, then “Briefing for one party”."), h("p.row", {}, save(text, name)));
 }
 
-const KEYS = [["Tab, ← →", "on the Run tab: select and move a handle (hold Shift for minutes)"],
+const KEYS = [["Tab, ← →", "on the Run tab: select and move a handle (hold Shift for the smallest step)"],
   ["Enter, Delete", "on a handle: open or remove its step"],
   ["← →", "in a term: choose a value; elsewhere: one step back or forward"], ["↑ ↓", "next term"],
     ["P", "in a term: next party’s cell; Enter opens its menu"],

@@ -5,7 +5,7 @@ import { MARK, place } from "../../internal/web/run/layout.js";
 import { when } from "../../internal/web/time.js";
 import { Adders } from "./adders.js";
 import { hasChoices, latestOf, partsOf } from "./parts.js";
-import { MINUTE, onGrid, snap, unitAt } from "./snap.js";
+import { finestUnit, onGrid, snap, unitAt } from "./snap.js";
 
 /** @import {Geometry} from "../../internal/web/run/drawing.js" */
 /** @import {Timeline} from "../../internal/web/run/timeline.js" */
@@ -28,6 +28,7 @@ import { MINUTE, onGrid, snap, unitAt } from "./snap.js";
 /**
  * @typedef {object} Drag
  * @property {Geometry} geometry as it was at the beginning
+ * @property {number} finest its smallest step; a preview of whole minutes does not change it
  * @property {Part} [part] without one, the drag adds a fault
  * @property {Lane} [lane] on which it began
  * @property {number} x where it began
@@ -205,7 +206,9 @@ export class Grips {
     const lane = geometry.lanes.find(({ box }) => box.top <= y && y <= box.bottom);
     const isOnLane = lane?.capitals.length === 1 && geometry.left - SLACK <= x && x <= geometry.right + SLACK;
     if (!part && !isOnLane) return undefined;
-    return { geometry, part, lane, x, origin: part?.at ?? this.within(snap(geometry, x, { start: this.run.start })) };
+    const finest = finestUnit(this.run);
+    const origin = part?.at ?? this.within(snap(geometry, x, { start: this.run.start, finest }));
+    return { geometry, finest, part, lane, x, origin };
   }
 
   /**
@@ -232,9 +235,10 @@ export class Grips {
     if (!e.buttons) return this.cancel(); // it was released outside, before it had become a drag
     const moved = e.clientX - this.timeline.svg.getBoundingClientRect().left - drag.x;
     if (!this.isDragging && (Math.abs(moved) < SLACK || !this.pickUp(drag, e))) return;
-    const { geometry, part, origin } = drag;
+    const { geometry, finest, part, origin } = drag;
     const x = (part ? anchorOf(part) : drag.x) + moved;
-    const how = { start: this.run.start, isFine: e.shiftKey, edges: part && this.hooks.edgesOf(part), isDeadline: Boolean(part?.vote) };
+    const edges = part && this.hooks.edgesOf(part);
+    const how = { start: this.run.start, finest, isFine: e.shiftKey, edges, isDeadline: Boolean(part?.vote) };
     const isBack = Math.abs(moved) < SLACK && !e.shiftKey;
     this.goTo(drag, isBack ? origin : this.within(snap(geometry, x, how), part));
   }
@@ -347,7 +351,7 @@ export class Grips {
     if (here?.part && !isOnBand) this.hooks.open(here.part);
     const isBehindLine = ["body", "line"].includes(here?.part?.look ?? "");
     if (!here?.lane || (here.part && !isBehindLine) || !this.played.lanes[here.lane.capital]?.answer) return;
-    const at = this.within(snap(here.geometry, here.x, { start: this.run.start }));
+    const at = this.within(snap(here.geometry, here.x, { start: this.run.start, finest: here.finest }));
     this.adders.offer(here.lane, here.geometry.xOf(at), at, this.run);
   }
 
@@ -383,8 +387,9 @@ export class Grips {
     if (part.locked) return this.hooks.refuse(part.locked, part.line);
     if (!geometry || (!this.isDragging && !this.hooks.begin())) return;
     const now = this.keyed?.key === part.key ? this.keyed.at : part.at;
-    if (!this.isDragging) this.drag = { geometry, part, x: 0, origin: now };
-    const unit = isFine ? MINUTE : unitAt(geometry, geometry.xOf(now) + direction * 5);
+    if (!this.isDragging) this.drag = { geometry, finest: finestUnit(this.run), part, x: 0, origin: now };
+    const { finest } = /** @type {Drag} */ (this.drag);
+    const unit = isFine ? finest : unitAt(geometry, geometry.xOf(now) + direction * 5, finest);
     const units = (now - this.run.start) / unit;
     const next = direction > 0 ? Math.floor(units) + 1 : Math.ceil(units) - 1;
     const { start } = this.run;

@@ -4,7 +4,7 @@ import { and } from "../../internal/web/dom.js";
 import { BAR } from "../../internal/web/run/blocks.js";
 import { GRIP, MARK, TRACK, endsOf } from "../../internal/web/run/layout.js";
 import { FAULT_NOUNS } from "./faultnouns.js";
-import { MINUTE, onGrid } from "./snap.js";
+import { finestUnit, onGrid } from "./snap.js";
 import { voteOf } from "./votesubject.js";
 
 /** @import {Geometry} from "../../internal/web/run/drawing.js" */
@@ -83,8 +83,9 @@ export function partsOf(geometry, run, played) {
  * @param {Run} run
  * @param {Played} played
  */
-export function latestOf(geometry, { start }, { horizon, isTask }) {
-  return Math.max(start + horizon, isTask ? -Infinity : onGrid(geometry.timeAt(geometry.right), start, MINUTE));
+export function latestOf(geometry, run, { horizon, isTask }) {
+  const { start } = run;
+  return Math.max(start + horizon, isTask ? -Infinity : onGrid(geometry.timeAt(geometry.right), start, finestUnit(run)));
 }
 
 /**
@@ -127,7 +128,7 @@ function partsOfDeadline({ plan, stage, opened, at, x, isUnused }, geometry, run
   const { locked, line } = voteOf(played, vote) ?? {};
   const name = geometry.deadlines.length > 1 ? `The deadline for stage ${stage}` : "The deadline";
   const gesture = { do: "deadline", ...vote, opened: opened - run.start };
-  const common = { key: `deadline ${stage} ${opened}`, name, at, min: opened + MINUTE, vote, gesture, locked, line };
+  const common = { key: `deadline ${stage} ${opened}`, name, at, min: opened + finestUnit(run), vote, gesture, locked, line };
   const [left, right] = [x - GRIP, x + GRIP];
   const { barTop, lanes, height } = geometry;
   /** @type {Piece} */
@@ -154,14 +155,14 @@ function partsOfFault({ span, box }, geometry, run, { steps }) {
   const healer = span.endStep?.index;
   const isPartlyHealed = healer !== undefined && healer !== owner && healer !== ender;
   const ending = isPartlyHealed ? by("move", healer) : { ...by("end"), max: latestEnd && run.start + latestEnd };
-  const to = span.open ? onGrid(geometry.timeAt(geometry.right), run.start, MINUTE) : span.to;
+  const to = span.open ? onGrid(geometry.timeAt(geometry.right), run.start, finestUnit(run)) : span.to;
   const goesOn = run.course.spans.some((other) => !other.plan && other.step?.index === owner && other.from < span.from);
   /** @type {Piece[]} */
   const ends = [
     { ...common, key: `start ${owner}`, look: "start", name: `Start of the ${noun}`, box: start, ...by("start"),
-      max: span.open ? undefined : to - MINUTE },
+      max: span.open ? undefined : to - finestUnit(run) },
     { ...common, key: `end ${owner} ${isPartlyHealed && healer}`, look: "end", name: `End of the ${noun}`, box: end, ...ending,
-      at: to, min: span.from + MINUTE, isEndless: span.open },
+      at: to, min: span.from + finestUnit(run), isEndless: span.open },
   ];
   /** @type {Piece} */
   const body = { ...common, key: `body ${owner}`, look: "body", name: `The ${noun}`, box: track, ...by("move") };

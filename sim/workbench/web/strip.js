@@ -4,6 +4,7 @@ import { h, put, setText } from "../../internal/web/dom.js";
 import { widthOf } from "../../internal/web/labels.js";
 import { when } from "../../internal/web/time.js";
 import { Stopped } from "./calls.js";
+import { finestUnit } from "./snap.js";
 
 /** @import {Geometry} from "../../internal/web/run/drawing.js" */
 /** @import {Run} from "../../internal/web/run/types.js" */
@@ -38,7 +39,8 @@ export class Strip {
     const { start } = this.about.run;
     const { stretches } = this.outcomes;
     const edges = stretches.slice(1).map(({ from }, i) => [start + stretches[i].to, start + from]);
-    return edges.filter(([before, after]) => after - before <= 60);
+    const finest = finestUnit(this.about.run);
+    return edges.filter(([before, after]) => after - before <= finest);
   }
 
   clear() {

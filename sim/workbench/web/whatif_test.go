@@ -93,6 +93,33 @@ func TestGripTakesKeys(t *testing.T) {
 	p.Await(`document.activeElement.closest(".timeline") !== null`)
 }
 
+func TestGripsTakeSecondsIfTheScenarioUsesThem(t *testing.T) {
+	const text = `format: 2
+capitals: [a, b, c]
+procedure: {rule: majority, window: 4s}
+script:
+  - {at: 15s, propose: w, by: a}
+  - {at: 17s, consent: w, by: b}
+  - {at: 16s, isolate: b, for: 6s}
+`
+	p, _ := openEditor(t, func(string) string { return text }, 1280, 800, false)
+	awaitRun(p, "Lapsed")
+	const second = 1.0 / 86400 // in days
+	p.Mouse(input.DispatchMouseEventTypeMousePressed, pointOf(p, 0, 15*second))
+	to := pointOf(p, 0, 20*second)
+	p.Mouse(input.DispatchMouseEventTypeMouseMoved, to)
+	p.Mouse(input.DispatchMouseEventTypeMouseReleased, to)
+	moved := strings.Replace(text, "at: 15s", "at: 20s", 1)
+	awaitText(p, moved)
+	awaitRun(p, "Adopted")
+
+	browser.Eval[int](p, `(document.querySelector('[role=slider][aria-label^="End of"]').focus(), 0)`)
+	browser.Do(p, chromedp.KeyEvent(kb.ArrowLeft))
+	awaitText(p, strings.Replace(moved, "for: 6s", "for: 5s", 1))
+	browser.Do(p, chromedp.KeyEvent(kb.Home))
+	awaitText(p, strings.Replace(moved, "for: 6s", "for: 1s", 1))
+}
+
 func TestAddOnLane(t *testing.T) {
 	p, text := openLostVeto(t, 1280)
 	p.Mouse(input.DispatchMouseEventTypeMousePressed, pointOf(p, 1, 2))

@@ -1,8 +1,8 @@
 // Package strip finds where an outcome flips along one axis of time. It tries the moments at which something
 // happens, and bisects between neighbours that differ. It does not know what is moved, or how a run is played.
 //
-// The editor uses it for the outcome bar under the timeline. The bisection goes down to one minute. Two neighbours
-// with the same outcome are not bisected, so an outcome that lies wholly between them is missed.
+// The editor uses it for the outcome bar under the timeline. The bisection goes down to one unit of time. Two
+// neighbours with the same outcome are not bisected, so an outcome that lies wholly between them is missed.
 //
 // The editor tries each position on the model without messages. If the model cannot play the file, as with a
 // one-way cut, the editor uses real Raft, and the bar fills as those runs finish. A position without a known outcome
@@ -24,27 +24,28 @@ type Stretch[T comparable] struct {
 // Search has the positions that were tried, and those that are still to be tried.
 // The zero T says that a position has no known outcome.
 type Search[T comparable] struct {
+	unit      terms.Duration   // the least distance between two positions
 	positions []terms.Duration // in rising order
 	outcomes  map[terms.Duration]T
 }
 
-// New begins a search from one time to another, at the given moments and a minute after each.
+// New begins a search from one time to another, at the given moments and one unit after each.
 // Of very many moments it takes an even sample.
-func New[T comparable](from, to terms.Duration, moments []terms.Duration) *Search[T] {
+func New[T comparable](from, to, unit terms.Duration, moments []terms.Duration) *Search[T] {
 	const mostMoments = 60
 	all := []terms.Duration{from, to}
 	moments = slices.DeleteFunc(slices.Clone(moments), func(at terms.Duration) bool { return at < from || at > to })
 	slices.Sort(moments)
 	moments = slices.Compact(moments)
 	for i := 0; i < len(moments); i += 1 + len(moments)/mostMoments {
-		at := moments[i] - moments[i]%terms.Minute
-		all = append(all, max(at, from), min(at+terms.Minute, to))
+		at := moments[i] - moments[i]%unit
+		all = append(all, max(at, from), min(at+unit, to))
 	}
 	slices.Sort(all)
-	return &Search[T]{positions: slices.Compact(all), outcomes: map[terms.Duration]T{}}
+	return &Search[T]{unit: unit, positions: slices.Compact(all), outcomes: map[terms.Duration]T{}}
 }
 
-// Next returns a position to try, from the left. It returns false once each edge is known to the minute.
+// Next returns a position to try, from the left. It returns false once each edge is known to the unit.
 func (s *Search[T]) Next() (terms.Duration, bool) {
 	for i, at := range s.positions {
 		outcome, isTried := s.outcomes[at]
@@ -55,8 +56,8 @@ func (s *Search[T]) Next() (terms.Duration, bool) {
 			continue
 		}
 		before := s.positions[i-1]
-		if minutes := (at - before) / terms.Minute; minutes > 1 && s.outcomes[before] != outcome {
-			middle := before + minutes/2*terms.Minute
+		if units := (at - before) / s.unit; units > 1 && s.outcomes[before] != outcome {
+			middle := before + units/2*s.unit
 			s.positions = slices.Insert(s.positions, i, middle)
 			return middle, true
 		}
