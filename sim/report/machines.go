@@ -132,7 +132,11 @@ func (w Words) waitingMoves(r *sim.Report, passes func(*sim.Played) bool) string
 	var moves []string
 	for _, it := range r.Timeline {
 		if m := it.Move; it.Kind == sim.ItemWaiting && passes(m) {
-			moves = append(moves, w.WhoseAmid(m.Capital)+" "+MoveNoun(&m.Move))
+			move := w.WhoseAmid(m.Capital) + " " + MoveNoun(&m.Move)
+			if len(r.Plans) > 1 && m.Plan != "" {
+				move += " (" + w.ListedPlan(m.Plan) + ")"
+			}
+			moves = append(moves, move)
 		}
 	}
 	if len(moves) > mostNamed {

@@ -42,20 +42,56 @@ func (p *page) plansInShort(d *diagnosis) (parts []string) {
 			groupOf[plan] = alike
 		}
 	}
+	uncounted := slices.DeleteFunc(slices.Clone(d.accounts()), func(plan *account.Plan) bool { return groupOf[plan] != nil })
+	told := p.toldTogether(d, uncounted)
 	for _, plan := range d.accounts() {
 		alike, kind := groupOf[plan], endingKindOf(plan)
-		own := p.words.handle(plan.View.ID) + " " + d.words.inShort(plan)
 		switch {
-		case alike == nil:
-			parts = append(parts, own)
+		case told[plan] != "":
+			parts = append(parts, told[plan])
+		case alike == nil: // it is named with an earlier plan
 		case alike[0] != plan: // it is counted already
 		case kind == endingKind{ending: overview.InForce, cause: account.Parties}:
-			parts = append(parts, text.Count(len(alike), "plan")+" "+kind.ending.String())
+			parts = append(parts, countInForce(d.accounts(), len(alike)))
 		default:
+			own := p.words.handle(plan.View.ID) + " " + d.words.inShort(plan)
 			parts = append(parts, own, kind.counted(len(alike)-1))
 		}
 	}
 	return parts
+}
+
+// toldTogether returns the words for each of some plans. In a run with many plans, those that a fault changed
+// in the same way share the words of the first.
+func (p *page) toldTogether(d *diagnosis, plans []*account.Plan) map[*account.Plan]string {
+	type telling struct {
+		ending string
+		alone  *account.Plan // nil if the plan can share its words
+	}
+	folds := !d.run.Verbose && len(d.plans) > mostUnfolded
+	tellingOf := func(plan *account.Plan) telling {
+		if folds && plan.Cause == account.Fault {
+			return telling{ending: d.words.inShort(plan)}
+		}
+		return telling{alone: plan}
+	}
+	told := map[*account.Plan]string{}
+	for _, alike := range groupBy(plans, tellingOf) {
+		names := each(alike, func(plan *account.Plan) string { return p.words.handle(plan.View.ID) })
+		told[alike[0]] = overview.List(names) + " " + d.words.inShort(alike[0])
+	}
+	return told
+}
+
+// countInForce counts all plans in force. The last line tells more about those that are not among the routine ones.
+func countInForce(plans []*account.Plan, routine int) string {
+	n := 0
+	for _, plan := range plans {
+		if overview.EndingOf(plan) == overview.InForce {
+			n++
+		}
+	}
+	return text.Count(n, "plan") + " " + overview.InForce.String() + only(n > routine, " in total")
 }
 
 // counted follows the words for the first plan of a kind.

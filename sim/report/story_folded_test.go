@@ -98,3 +98,36 @@ script:
 	_, table, _ := strings.Cut(text(t, run, report.Options{}), "Terms in force")
 	wantOnce(t, table, "rice aid-1 v1", " v1 ", "7 more agreements set food to rice: aid-2 to aid-8.")
 }
+
+// consenting begins a file in which every capital consents to every plan.
+const consenting = `format: 2
+capitals: {a: {policy: consent}, b: {policy: consent}, c: {policy: consent}}
+procedure: {rule: majority, window: 8s}
+script:
+`
+
+func TestTheLastLineCountsAllPlansInForce(t *testing.T) {
+	const stream = consenting + "  - {at: 0s, repeat: 12, every: 5s, propose: w, by: b}\n"
+	for crash, want := range map[string]string{
+		"52s": "12 plans in force in total; w-12 in force with C bound",
+		"42s": "12 plans in force in total; w-10, w-11 and w-12 in force with C bound",
+	} {
+		run := playOnMachines(t, stream+"  - {at: "+crash+", crash: a, for: 30s}\n")
+		wantOnce(t, text(t, run, report.Options{Width: 300}), want)
+	}
+}
+
+func TestLostProposalsAreToldByTheirPlans(t *testing.T) {
+	got := text(t, playOnMachines(t, consenting+`  - {at: 0s, repeat: 8, every: 5s, propose: w, by: a, retry: false}
+  - {at: 12s, cut: {from: b, to: [a]}, for: 10s}
+  - {at: 12s, cut: {from: c, to: [a]}, for: 10s}
+expect: [{plan: w, outcome: adopted}]
+`), report.Options{Width: 300})
+	wantOnce(t, got, "No node stored A's proposal (w-4) and A's proposal (w-5)",
+		"the proposal of w-4 was not committed · the proposal of w-5 was not committed")
+}
+
+func TestAPlanThatOneCopyLacksWasStillProposed(t *testing.T) {
+	run := playOnMachines(t, nodeStaysDown+"expect: [{plan: aid-12, outcome: lapsed, node: everyone}]\n")
+	wantOnce(t, text(t, run, report.Options{Width: 300}), "on C's node, aid-12 is not in the record")
+}

@@ -29,6 +29,7 @@ type Words struct {
 	memory
 
 	isUnfolded bool                     // see unfolded
+	isOfCopy   bool                     // a finding is about the copy of one node, which can lag behind
 	causes     map[string]account.Cause // by plan; see withCauses
 }
 

@@ -85,3 +85,17 @@ script:
 		t.Errorf("the cause, or the last line, does not name the successor:\n%s", got)
 	}
 }
+
+func TestAMoveThatCannotBearOnAPlanIsNotItsCause(t *testing.T) {
+	for _, second := range []string{"6s", "10s"} {
+		got := text(t, playOnMachines(t, consenting+`  - {at: 0s, isolate: b, for: 25s}
+  - {at: 5s, propose: food, by: a}
+  - {at: `+second+`, propose: fuel, by: a}
+  - {at: 7s, crash: c, for: 25s}
+`), report.Options{Width: 300})
+		wantOnce(t, got, "food in force with C bound, and B not bound, because a partition prevented B's consent")
+		if strings.Contains(got, "delayed A's proposal") {
+			t.Errorf("the proposal of another plan is the cause:\n%s", got)
+		}
+	}
+}

@@ -62,3 +62,16 @@ script:
 		t.Errorf("another plan has a line in\n%s", got)
 	}
 }
+
+func TestAStepWithARandomTimeIsDatedAsItWasPlayed(t *testing.T) {
+	const file = `format: 2
+capitals: [a, b, c]
+procedure: {rule: majority, window: 4s}
+script:
+  - {at: 15s, propose: w, by: a}
+  - {at: 17s, consent: w, by: b}
+  - {at: 11s..19s, repeat: 2, every: 20s, isolate: b, for: 6s}
+`
+	got := printed(t, file, explain(t, testPlayer{t: t}, file, why.Options{}))
+	wantInOrder(t, got, "the fault “isolate b” had not happened (day 1 00:00:15)", "{at: 15s, isolate: b")
+}

@@ -1,0 +1,44 @@
+package contrast
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/explain/account"
+)
+
+// MayBeCause reports whether the moves of a row can have changed how the plan ends. A row can also show
+// a move on an unrelated plan, or one that came when both runs had settled the plan.
+func (c *Contrast) MayBeCause(r *Row) bool {
+	isRelated := func(m *terms.Move) bool { return c.isRelated(m.Plan) }
+	return slices.ContainsFunc(r.Moves, isRelated) && !c.followsEnd(r)
+}
+
+// isRelated reports whether the moves on some plan bear on the compared plan. So do the moves on no plan, such as pledges.
+func (c *Contrast) isRelated(plan string) bool {
+	isSuccessor := func(p *account.Plan) bool { return account.Successor(p.View.Agreement) == plan }
+	isTriggered := func(r Row) bool { return r.Trigger != nil && r.Trigger.Move.Plan == plan }
+	return plan == "" || plan == c.Plan || slices.ContainsFunc(c.Outcomes[:], isSuccessor) || slices.ContainsFunc(c.Rows, isTriggered)
+}
+
+// followsEnd reports whether the moves of a row were made after the plan had ended in both runs.
+func (c *Contrast) followsEnd(r *Row) bool {
+	base, changed := endOf(c.Outcomes[Base].View), endOf(c.Outcomes[Changed].View)
+	if base == 0 || changed == 0 {
+		return false
+	}
+	end := max(base, changed)
+	isInTime := func(cell Cell) bool { return cell.At != 0 && cell.At <= end }
+	return !slices.ContainsFunc(r.Cells[:], isInTime) && (r.Delay == nil || r.Delay.From > end)
+}
+
+// endOf returns when a plan failed or its agreement ended, or 0 if a move can still change its fate.
+func endOf(v *terms.PlanView) terms.Instant {
+	switch a := v.Agreement; {
+	case a != nil && (a.Status == terms.Expired || a.Status == terms.Collapsed):
+		return a.Until
+	case a != nil, v.Outcome == terms.Open:
+		return 0
+	}
+	return v.DecidedAt
+}
