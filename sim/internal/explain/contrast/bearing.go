@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/internal/explain/account"
 )
 
@@ -18,7 +19,41 @@ func (c *Contrast) MayBeCause(r *Row) bool {
 func (c *Contrast) isRelated(plan string) bool {
 	isSuccessor := func(p *account.Plan) bool { return account.Successor(p.View.Agreement) == plan }
 	isTriggered := func(r Row) bool { return r.Trigger != nil && r.Trigger.Move.Plan == plan }
-	return plan == "" || plan == c.Plan || slices.ContainsFunc(c.Outcomes[:], isSuccessor) || slices.ContainsFunc(c.Rows, isTriggered)
+	if plan == "" || plan == c.Plan || slices.Contains(c.awaited, plan) {
+		return true
+	}
+	return slices.ContainsFunc(c.Outcomes[:], isSuccessor) || slices.ContainsFunc(c.Rows, isTriggered)
+}
+
+// awaitedPlans returns the plans that are named by the "when" of the steps with a move on a plan.
+func awaitedPlans(s *scenarios.Scenario, plan string) (ids []string) {
+	var add func(c terms.Condition)
+	add = func(c terms.Condition) {
+		ids = append(ids, c.Plan, c.To, c.Violated)
+		for _, part := range slices.Concat(c.All, c.Any) {
+			add(part)
+		}
+	}
+	var addTrigger func(e scenarios.Expectation)
+	addTrigger = func(e scenarios.Expectation) {
+		ids = append(ids, e.Plan)
+		if e.Condition != nil {
+			add(*e.Condition)
+		}
+		for _, part := range e.Parts() {
+			addTrigger(part)
+		}
+	}
+	for i := range s.Script {
+		switch step := &s.Script[i]; {
+		case step.Move == nil || step.Move.Plan != plan:
+		case step.Trigger != nil:
+			addTrigger(*step.Trigger)
+		case step.When != nil:
+			add(*step.When)
+		}
+	}
+	return ids
 }
 
 // followsEnd reports whether the moves of a row were made after the plan had ended in both runs.
