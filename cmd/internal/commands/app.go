@@ -58,7 +58,7 @@ func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.
 		err = errors.Join(err, scenariocmd.ReplaceOldJUnit(e, args[1:], err))
 	}
 	status := e.Report(err)
-	if status != 0 && connect.FoundUnreadable(app) { // scripts rely on this status for a damaged config.json
+	if status != 0 && connect.FailsAsInvalid(app) {
 		return int(sim.StatusInvalid)
 	}
 	return status

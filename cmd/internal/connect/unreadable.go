@@ -21,17 +21,26 @@ import (
 // warnedKey is in the metadata of a cli.App whose command has warned of unreadable settings.
 const warnedKey = "unreadable settings"
 
+// uncertainKey is in the metadata of a cli.App whose command has submitted a move that may yet be recorded.
+const uncertainKey = "uncertain move"
+
 // WarnOfUnreadable prints the advice once for a command, which can open several sessions.
 func WarnOfUnreadable(c *cli.Context, readable []*host.Config, unreadable []host.UnreadableConfig) {
-	if len(unreadable) == 0 || FoundUnreadable(c.App) {
+	if len(unreadable) == 0 || c.App.Metadata[warnedKey] != nil {
 		return
 	}
 	c.App.Metadata[warnedKey] = true
 	fmt.Fprintln(c.App.ErrWriter, "parley: warning: "+repairAdvice(readable, unreadable))
 }
 
-// FoundUnreadable reports whether a command has continued without the settings of some node.
-func FoundUnreadable(app *cli.App) bool { return app.Metadata[warnedKey] != nil }
+// NoteUncertainMove notes that a command has submitted a move that may yet be recorded.
+func NoteUncertainMove(app *cli.App) { app.Metadata[uncertainKey] = true }
+
+// FailsAsInvalid reports whether a command's failure must have the exit status of invalid input, which scripts expect
+// for a damaged config.json. That status would hide a move that may be recorded, and a script could then repeat the move.
+func FailsAsInvalid(app *cli.App) bool {
+	return app.Metadata[warnedKey] != nil && app.Metadata[uncertainKey] == nil
+}
 
 // unusableCapitals returns the capitals that have a directory, but no readable settings.
 func (s *Session) unusableCapitals() (ids []string) {

@@ -47,6 +47,11 @@ func TestAnUnreadableConfigDoesNotBlockTheOtherNodes(t *testing.T) {
 	good, err := os.ReadFile(file)
 	mustSucceed(t, err)
 	t.Cleanup(func() { _ = os.WriteFile(file, good, 0o600) })
+	m.Want(0, "isolate cedar")
+	mustSucceed(t, os.WriteFile(file, nil, 0o600))
+	m.Want(3, "say hello --as cedar --number 1 --wait 100ms", file, "UNKNOWN") // may have been recorded
+	mustSucceed(t, os.WriteFile(file, good, 0o600))
+	m.Want(0, "heal")
 	mustSucceed(t, os.WriteFile(file, nil, 0o600))
 
 	backup := filepath.Join(t.TempDir(), "backup")
