@@ -33,6 +33,8 @@ type Client struct {
 
 	preferred atomic.Int32 // index in bases of the capital that the next read asks first
 
+	capital atomic.Pointer[string] // id of the client's own capital; nil until a move has named a capital
+
 	pause func(ctx context.Context, tries int) error // waits before the next try; tries is the number of failed tries in a row
 }
 
@@ -275,14 +277,23 @@ func (c *Client) Backup(ctx context.Context, consistency node.Consistency, to io
 //   - node.ErrUnknown: the move may be in the record. Submit the same move again with the Number in
 //     the MoveAnswer. If this Number is 0, search the record for the move instead.
 //
-// A move that already has a Number may have been sent and recorded before. So for such a move, the
-// error wraps node.ErrNotRecorded only if it also wraps node.ErrWrongNumber.
+// An empty Capital means the client's own. A move that names another capital is not submitted, and
+// the error wraps node.ErrNotRecorded. To check this, the client asks its node once for its status.
+//
+// Any other move that already has a Number may have been sent and recorded before. So for such a
+// move, the error wraps node.ErrNotRecorded only if it also wraps node.ErrWrongNumber.
 func (c *Client) Submit(ctx context.Context, move terms.Move) (MoveAnswer, error) {
 	return c.submit(ctx, move, move.Number != 0)
 }
 
 // submit is like Submit, but the parameter "tried" says whether the move may have been sent before.
 func (c *Client) submit(ctx context.Context, move terms.Move, tried bool) (MoveAnswer, error) {
+	if err := c.checkCapital(ctx, &move); err != nil {
+		if tried && !errors.Is(err, errOtherCapital) {
+			return mayBeRecorded(move.Number, err)
+		}
+		return notRecorded(err)
+	}
 	request := MoveRequest{Move: move}
 	request.Conference, request.History, request.Capital, request.Signature, request.Vouch = "", "", "", nil, nil // the capital adds these fields
 	if move.Time != 0 {
@@ -304,8 +315,18 @@ func (c *Client) submit(ctx context.Context, move terms.Move, tried bool) (MoveA
 	case errors.Is(err, node.ErrWrongNumber), // then no earlier try was recorded either
 		!tried && errors.As(err, &p) && p.Code != CodeInternal, // the capital says that it did not record the move
 		!tried && p == nil && !sent.Load():                     // the request was never sent
-		return MoveAnswer{Outcome: node.Unknown, Result: terms.Result{Reason: err.Error()}}, fmt.Errorf("%w: %w", node.ErrNotRecorded, err)
+		return notRecorded(err)
 	}
-	return MoveAnswer{Outcome: node.Unknown, MayBeRecorded: true, Number: move.Number, Result: terms.Result{Reason: err.Error()}},
+	return mayBeRecorded(move.Number, err)
+}
+
+// notRecorded returns the results of Submit for a move that is not in the record because of err.
+func notRecorded(err error) (MoveAnswer, error) {
+	return MoveAnswer{Outcome: node.Unknown, Result: terms.Result{Reason: err.Error()}}, fmt.Errorf("%w: %w", node.ErrNotRecorded, err)
+}
+
+// mayBeRecorded returns the results of Submit for a move whose outcome is unknown because of err.
+func mayBeRecorded(number uint64, err error) (MoveAnswer, error) {
+	return MoveAnswer{Outcome: node.Unknown, MayBeRecorded: true, Number: number, Result: terms.Result{Reason: err.Error()}},
 		fmt.Errorf("%w: %w", node.ErrUnknown, err)
 }

@@ -47,8 +47,11 @@ func (c *Client) SubmitGivenAt(ctx context.Context, move terms.Move, began time.
 	lacksVersion := LacksVersion(&move) && !tried // with a number it may be recorded, and then the capital finds its version
 	for tries := 1; ; tries++ {
 		var seen seenAnswer
-		var err error
-		if lacksVersion && move.Version == 0 && !tried {
+		err := c.checkCapital(ctx, &move) // first, because the next requests need a quorum
+		if errors.Is(err, errOtherCapital) {
+			return notRecorded(err)
+		}
+		if err == nil && lacksVersion && move.Version == 0 && !tried {
 			var waited time.Duration
 			if tries > 1 || time.Since(began) > catchUpTime {
 				waited = time.Since(began)
