@@ -13,6 +13,7 @@ import (
 
 // Machines returns what the machines of a run did. Nothing in it is a decision of the parties.
 func Machines(run *Run) []Line {
+	run = run.complete()
 	r, w := run.Report, WordsIn(run.Scenario).inFileTimes(run.Report)
 	w.book.Know(run.known())
 	var lines []Line

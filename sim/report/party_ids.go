@@ -16,6 +16,7 @@ import (
 // Pages and prose for a party are written from such a copy, so that no printer has to hide an id.
 // [Text] makes its own. If there are several versions, they must be of one scenario, and get the same ids.
 func WithoutIDs(versions ...*Run) []*Run {
+	versions = listOf(versions, (*Run).complete)
 	titles := rename.Titles{}
 	for _, v := range versions {
 		titles.Add(v.Scenario, v.record())

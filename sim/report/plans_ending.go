@@ -39,6 +39,7 @@ const (
 
 // Plans describes the plans of a run at its end.
 func Plans(run *Run) []PlanEnding {
+	run = run.complete()
 	return run.shown(endings(run, run.known()))
 }
 

@@ -31,6 +31,7 @@ type Captioner struct {
 
 // Captions words a finished run.
 func Captions(run *Run) (all []Caption) {
+	run = run.complete()
 	c := &Captioner{newRunTeller(run), timelineOf(run)}
 	*c.rows.naming = max(*c.rows.naming, titlesFirst)
 	for i := range run.Report.Timeline {

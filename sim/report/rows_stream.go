@@ -82,6 +82,7 @@ func (s *Stream) print(p *page, all []rows.Row) {
 // End returns the last rows, and the result of a run: the finished one, or a replay with its record.
 // The caller's own lines precede the last line.
 func (s *Stream) End(run *Run, own string) string {
+	run = run.complete()
 	last, result, verdict, told := s.page(), s.page(), s.page(), map[itemKey]int{}
 	for _, key := range s.told {
 		told[key]++

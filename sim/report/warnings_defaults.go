@@ -16,6 +16,7 @@ import (
 // OldDefault plays the file of a run again with "format: 2". If a plan then has another outcome or agreed
 // text, it returns a warning about the first such plan, and otherwise nil.
 func OldDefault(ctx context.Context, run *Run, file []byte) *Warning {
+	run = run.complete()
 	if run.Report == nil || run.isBuiltIn(string(file)) {
 		return nil
 	}

@@ -20,6 +20,7 @@
 package page
 
 import (
+	"cmp"
 	_ "embed"
 	"fmt"
 	"io"
@@ -38,7 +39,7 @@ var script string // the JavaScript of the page
 //go:embed web/dist/page.css
 var style string // the CSS of the page
 
-// Run is one run to show.
+// Run is one run to show. If its Scenario, Seed or On is unset, the page takes it from its Report.
 type Run struct {
 	*trace.Run
 	Label string // how it differs from the other run of a page, such as "seed 2"; by default the page finds a label
@@ -50,8 +51,19 @@ type Run struct {
 	caveat  string      // of the whole scenario, whose description a version lacks
 }
 
+// complete returns a copy of a run, with the scenario, seed and backend of its report where these are unset.
+func complete(given *trace.Run) *trace.Run {
+	run := *given
+	if r := run.Report; r != nil {
+		run.Scenario, run.Seed, run.On = cmp.Or(run.Scenario, r.Scenario), cmp.Or(run.Seed, r.Seed), cmp.Or(run.On, r.On)
+	}
+	return &run
+}
+
 // shown returns the run without what the page must not hold.
 func (run *Run) shown() (*Run, error) {
+	run = new(*run)
+	run.Run = complete(run.Run)
 	if run.For == "" {
 		return run, nil
 	}
@@ -97,7 +109,9 @@ func Write(w io.Writer, moment string, runs ...*Run) error {
 }
 
 // Film returns the data of the page for a run. The data has a method that writes the page.
-func Film(run *trace.Run) workbench.Film { return &film{Runs: []filmRun{filmOf(&Run{Run: run})}} }
+func Film(run *trace.Run) workbench.Film {
+	return &film{Runs: []filmRun{filmOf(&Run{Run: complete(run)})}}
+}
 
 // Write writes the page of one run.
 func (f *film) Write(w io.Writer) error { return f.write(w, f.Runs[0].Title) }
