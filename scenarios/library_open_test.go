@@ -1,6 +1,7 @@
 package scenarios_test
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -59,5 +60,15 @@ func TestOpen(t *testing.T) {
 	}
 	if _, _, err := scenarios.Open("../scenarios/x"); err == nil {
 		t.Error("Open of a missing file returned no error, want one")
+	}
+}
+
+func TestParseSaysWhereANilTextComesFrom(t *testing.T) {
+	_, err := scenarios.Parse("t.yaml", scenarios.BuiltIn("march-truse"))
+	if _, ok := errors.AsType[*scenarios.Errors](err); !ok || !strings.Contains(err.Error(), "scenarios.BuiltIn") {
+		t.Errorf("got %v, want problems that name scenarios.BuiltIn", err)
+	}
+	if _, err := scenarios.Parse("t.yaml", []byte{}); err == nil || strings.Contains(err.Error(), "BuiltIn") {
+		t.Errorf("an empty file: got %v, want an error that does not name BuiltIn", err)
 	}
 }

@@ -57,11 +57,31 @@ type Options struct {
 // stuckAfter is the real time without progress after which a run in virtual time is given up. A test shortens it.
 var stuckAfter = bubble.DefaultWatchdog
 
+// virtualTurn is full while a call of Play runs in virtual time. Package bubble also lets only one
+// such run happen at a time, but a context cannot end that wait.
+var virtualTurn = make(chan struct{}, 1)
+
+// runInTurn is [bubble.Run] after all earlier runs in virtual time, unless ctx ends before.
+func runInTurn(ctx context.Context, o bubble.Options, f func()) error {
+	select {
+	case virtualTurn <- struct{}{}:
+		defer func() { <-virtualTurn }()
+		return bubble.Run(o, f)
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
 // Play plays a scenario. Calls in virtual time wait for each other, since Play changes GOMAXPROCS
 // and the random numbers for the whole process while it runs; afterwards, math/rand has a random seed.
-// If ctx ends, Play stops and returns the error of ctx. No process and no folder of a cluster is left
-// when it returns. If Play returns an error, the outcome is unknown.
+// If ctx ends, Play stops playing or waiting, and returns the error of ctx. No process and no folder of
+// a cluster is left when it returns. If Play returns an error, the outcome is unknown.
+//
+// Get the scenario from [scenarios.Parse]. Play returns an error for one that lacks what a run needs.
 func Play(ctx context.Context, s *scenarios.Scenario, o Options) (*Report, error) {
+	if err := checkComplete(s, o.On); err != nil {
+		return nil, fmt.Errorf("the scenario is incomplete: %w; use scenarios.Parse to get a complete one", err)
+	}
 	seed := s.Seed
 	if o.Seed != nil {
 		seed = *o.Seed
@@ -95,7 +115,7 @@ func Play(ctx context.Context, s *scenarios.Scenario, o Options) (*Report, error
 	}
 	switch {
 	case o.On == Virtual:
-		err = bubble.Run(bubble.Options{Seed: seed, Deterministic: true, Watchdog: watchdog, Alive: &alive, MemoryLimit: memoryLimit(o),
+		err = runInTurn(ctx, bubble.Options{Seed: seed, Deterministic: true, Watchdog: watchdog, Alive: &alive, MemoryLimit: memoryLimit(o),
 			Linger: bubble.DefaultLinger + 2*maxDelay(s)}, func() { play(context.Background()) })
 	case o.On == Wall:
 		play(ctx)
