@@ -79,6 +79,7 @@ type planContent struct {
 	ID    string         `json:"id"`
 	Title string         `json:"title"` // "" if it has none
 	Terms map[string]any `json:"terms"` // the value of each term, by the id of the term
+	Lasts any            `json:"lasts"` // how long its agreement lasts, as in a scenario file; null: it has no end
 
 	Replaces []string `json:"replaces,omitempty"` // the ids of the agreements that it would end
 }
@@ -116,6 +117,8 @@ type viewPlan struct {
 	Asked    bool             `json:"asked"`    // this stage asks the capital for an answer
 	MayVeto  bool             `json:"may_veto"` // the capital can veto the plan in this stage
 	Position string           `json:"position"` // the capital's own answer: consent, object or abstain; absent: no answer that counts, or the plan is decided
+
+	Agreement *viewAgreement `json:"agreement"` // null if the plan is not adopted
 }
 
 // viewMove is a move in the record, by any capital, as a program gets it.
@@ -151,7 +154,7 @@ func (pl *players) helloFor(c *capital) *programHello {
 	}
 	for i := range s.Plans {
 		p := &s.Plans[i]
-		h.Plans = append(h.Plans, planContent{p.ID, p.Draft.Title, FileText(p.Draft.Terms), p.Draft.Replaces})
+		h.Plans = append(h.Plans, planContent{p.ID, p.Draft.Title, FileText(p.Draft.Terms), lastsFor(&p.Draft, s.Charter.Zone), p.Draft.Replaces})
 	}
 	party := c.program.party
 	h.helloBriefing = briefingFor(s, party)
@@ -234,10 +237,11 @@ func (pl *players) viewFor(c *capital, s *terms.State) *programView {
 	v := &programView{Type: "view", Time: pl.now, Day: float64(pl.now.Sub(pl.scenario.Start)) / float64(terms.Day),
 		Plans: []viewPlan{}, Pledges: s.Pledges(), Heard: []viewMove{}}
 	for _, p := range s.Plans() {
-		content := planContent{p.ID, p.Title, FileText(p.Terms), s.Draft(p.ID).Replaces}
+		draft := s.Draft(p.ID)
+		content := planContent{p.ID, p.Title, FileText(p.Terms), lastsFor(draft, pl.scenario.Charter.Zone), draft.Replaces}
 		plan := viewPlan{planContent: content, Version: p.Version, Outcome: p.Outcome, Stage: p.Stage,
 			Proposer: p.Proposer, Tally: p.Tally, Vetoes: append([]terms.VetoView{}, p.Vetoes...), Because: p.Because,
-			Asked: s.IsAsked(p.ID, c.id), MayVeto: s.MayVeto(p.ID, c.id)}
+			Asked: s.IsAsked(p.ID, c.id), MayVeto: s.MayVeto(p.ID, c.id), Agreement: agreementFor(p.Agreement)}
 		if p.Closes != 0 {
 			plan.Closes = &p.Closes
 		}

@@ -1,0 +1,120 @@
+package sim_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"os/exec"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/sim"
+)
+
+// listenerTalks takes the value of "lasts". Capital c is played by a program that logs its input and makes no move.
+const listenerTalks = `
+format: 2
+start: 2025-03-01
+zone: UTC+2
+horizon: 20d
+capitals:
+  a: {}
+  b: {}
+  c:
+    policy:
+      replies_in: 1h
+      program: [sh, -c, 'answer=''{"type": "hello", "protocol": 2}''; while read -r line; do printf "%%s\n" "$line" >&2; echo "$answer"; answer=''{"moves": []}''; done']
+terms:
+  length: {duration: [3d, 5d]}
+  force: {choice: [un, nato]}
+  troops: {quantity: 0..100}
+  guards: {set: [a, b]}
+procedure: {members: [a, b], rule: unanimous, window: 2d}
+plans:
+  truce: {terms: {length: 3d}, starts: 1d, lasts: %s}
+  other: {terms: {force: un, troops: 5, guards: [a]}}
+script:
+  - {at: 0h, propose: truce, by: a}
+  - {at: 1d, consent: truce, by: b}
+`
+
+// heardPlan is what these tests read of a plan in a line to a program.
+type heardPlan struct{ Lasts, Agreement json.RawMessage }
+
+// listen plays listenerTalks, and returns the truce as the greeting and each view had it.
+func listen(t *testing.T, lasts string) (r *sim.Report, heard []heardPlan) {
+	t.Helper()
+	if _, err := exec.LookPath("sh"); err != nil {
+		t.Skip("NOT RUN: there is no sh")
+	}
+	r = play(t, parseText(t, fmt.Sprintf(listenerTalks, lasts)), sim.Options{On: sim.Direct, Programs: true, Patience: sim.MaxPatience})
+	for line := range strings.Lines(r.Programs[0].Log) {
+		var message struct{ Plans []heardPlan }
+		if err := json.Unmarshal([]byte(line), &message); err != nil {
+			t.Fatalf("%v: %s", err, line)
+		}
+		heard = append(heard, message.Plans[0])
+	}
+	if len(heard) < 2 {
+		t.Fatalf("the program got %d lines: %s", len(heard), r.Programs[0].Fault)
+	}
+	return r, heard
+}
+
+func TestAProgramSeesLastsAsInAFile(t *testing.T) {
+	for written, want := range map[string]string{
+		"forever":                   `null`,
+		"30d":                       `"30d"`,
+		"6mo":                       `"6mo"`,
+		"6min":                      `"6min"`,
+		"length":                    `"length"`,
+		"2025-03-10T12:00:00+02:00": `"2025-03-10T12:00:00+02:00"`,
+		"[4d, length]":              `["4d","length"]`,
+
+		"{plan: other, is: adopted, not: true}":      `{"is":"adopted","not":true,"plan":"other"}`,
+		"{pledged: troops, total_at_least: 2.5}":     `{"pledged":"troops","total_at_least":2.5}`,
+		"{any: [{term: {force: un}}, {bound: [a]}]}": `{"any":[{"term":{"force":["un"]}},{"bound":["a"]}]}`,
+		"{term: {troops: '>= 5'}, in: other}":        `{"in":"other","term":{"troops":">= 5"}}`,
+		"{term: {force: {set: true}}, in: other}":    `{"in":"other","term":{"force":{"set":true}}}`,
+		"{term: {guards: [a, b]}, in: other}":        `{"in":"other","term":{"guards":[["a","b"]]}}`,
+	} {
+		t.Run(written, func(t *testing.T) {
+			r, heard := listen(t, written)
+			var wanted any
+			if err := json.Unmarshal([]byte(want), &wanted); err != nil {
+				t.Fatal(err)
+			}
+			for i, plan := range heard {
+				var got any
+				if err := json.Unmarshal(plan.Lasts, &got); err != nil || !reflect.DeepEqual(got, wanted) {
+					t.Fatalf("line %d has %s, want %s", i+1, plan.Lasts, want)
+				}
+			}
+			if wanted == nil {
+				return
+			}
+			again := parseText(t, fmt.Sprintf(listenerTalks, want)).Plans[0].Draft.Lifetimes()
+			if first := r.Scenario.Plans[0].Draft.Lifetimes(); !reflect.DeepEqual(again, first) {
+				t.Errorf("in a file, %s means %+v, want %+v", want, again, first)
+			}
+		})
+	}
+}
+
+func TestAProgramSeesWhetherAnAgreementIsInForce(t *testing.T) {
+	_, heard := listen(t, "length")
+	var got []string
+	for _, plan := range heard[1:] {
+		got = append(got, string(plan.Agreement))
+	}
+	want := []string{ // one view for each of the two moves and the two deadlines, and no more
+		`null`,
+		`{"status":"awaiting","since":null,"until":null}`,
+		`{"status":"in-force","since":"2025-03-02T22:00:00Z","until":"2025-03-05T22:00:00Z"}`,
+		`{"status":"expired","since":"2025-03-02T22:00:00Z","until":"2025-03-05T22:00:00Z"}`,
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
+}
