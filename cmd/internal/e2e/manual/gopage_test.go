@@ -93,3 +93,29 @@ func TestTheProgramOnThePageForGoRuns(t *testing.T) {
 		t.Errorf("the program printed %q: %v", out, err)
 	}
 }
+
+func TestTheTableTestOnThePageForGoPasses(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: it links a program")
+	}
+	t.Parallel()
+	page, err := os.ReadFile(pageForGo)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, section, _ := strings.Cut(string(page), "\n## A table test\n")
+	_, test, found := strings.Cut(section, "```go")
+	if !found {
+		t.Fatal("the page has no table test")
+	}
+	test, _, _ = strings.Cut(test, "```")
+	file := filepath.Join(t.TempDir(), "talks_test.go")
+	if err := os.WriteFile(file, []byte(test), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	cmd := exec.Command("go", "test", "-v", "-vet=off", file)
+	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
+	if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), "--- PASS: TestTruce/") {
+		t.Errorf("no row passed, or one failed: %v\n%s", err, out)
+	}
+}
