@@ -15,7 +15,7 @@ func TestMarchTruce(t *testing.T) {
 		t.Fatal(err)
 	}
 	run, err := sim.Play(t.Context(), scenario, sim.Options{})
-	if err != nil || run.Status() != sim.StatusHeld { // the outcome must be known, and as the file expects
+	if err != nil || run.Status() != sim.StatusHeld { // checks the expectations
 		t.Fatalf("the scenario failed (error: %v)", err)
 	}
 }
