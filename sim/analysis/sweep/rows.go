@@ -57,7 +57,7 @@ type ending struct {
 // failureWords describes the technical outcomes that a summary always names.
 var failureWords = map[string]string{
 	Unrecorded:  "some moves were never recorded",
-	NoQuorum:    "no quorum at the end",
+	NoQuorum:    "the nodes could not commit at the end",
 	CheckFailed: "a consistency check failed",
 	Unfinished:  "the simulation could not finish",
 }

@@ -84,7 +84,7 @@ func TestSlowestCountsAndRanksEveryRun(t *testing.T) {
 		report := reportOf(t, sum.Summary())
 		for part, want := range map[string]bool{
 			"timeout of 1 s": true, "not a forecast": true, fmt.Sprintf("--seed %d)", got.WorstSeed): true,
-			"99th percentile": n-got.Unfinished >= 100, "waited for a repair": got.Unfinished > 0,
+			"99th percentile": n-got.Unfinished >= 100, "could not be timed": got.Unfinished > 0,
 		} {
 			if strings.Contains(report, part) != want {
 				t.Fatalf("the report has %q: want %v\n%s", part, want, report)

@@ -24,6 +24,11 @@ type Failure struct {
 // Failures returns the failures of a run, in the order of their beginnings. The version for a party has none.
 func (r *Run) Failures() []*Failure { return r.failures() }
 
+// KeepsDown reports whether a failure keeps the node of a capital down at an instant.
+func (f *Failure) KeepsDown(capital string, at terms.Instant) bool {
+	return f.outage != nil && f.outage.Holds(outages.Node(capital), at)
+}
+
 // Unnamed returns the same run for a reader who is told nothing about nodes. It knows no [Failure].
 func (r *Run) Unnamed() *Run {
 	unnamed := *r

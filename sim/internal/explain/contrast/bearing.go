@@ -25,20 +25,36 @@ func (c *Contrast) isRelated(plan string) bool {
 	return slices.ContainsFunc(c.Outcomes[:], isSuccessor) || slices.ContainsFunc(c.Rows, isTriggered)
 }
 
-// awaitedPlans returns the plans that are named by the "when" of the steps with a move on a plan.
-func awaitedPlans(s *scenarios.Scenario, plan string) (ids []string) {
-	var add func(c terms.Condition)
-	add = func(c terms.Condition) {
-		ids = append(ids, c.Plan, c.To, c.Violated)
-		for _, part := range slices.Concat(c.All, c.Any) {
-			add(part)
+// dependsOn reports whether the compared plan is some plan, waits for it in the script or as an agreement,
+// or is replaced by it. Any plan can depend on the moves on no plan.
+func (x *comparison) dependsOn(plan string) bool {
+	related := []string{"", x.plan}
+	for _, r := range x.runs {
+		related = append(related, awaitedPlans(r.Scenario, x.plan)...)
+		if a := r.outcome.View.Agreement; a != nil {
+			related = append(related, account.Successor(a))
+			related = append(related, plansIn(a.WaitsFor...)...)
 		}
 	}
+	return slices.Contains(related, plan)
+}
+
+// plansIn returns the plans that some conditions name.
+func plansIn(conditions ...terms.Condition) (ids []string) {
+	for _, c := range conditions {
+		ids = append(ids, c.Plan, c.To, c.Violated)
+		ids = slices.Concat(ids, plansIn(c.All...), plansIn(c.Any...))
+	}
+	return ids
+}
+
+// awaitedPlans returns the plans that are named by the "when" of the steps with a move on a plan.
+func awaitedPlans(s *scenarios.Scenario, plan string) (ids []string) {
 	var addTrigger func(e scenarios.Expectation)
 	addTrigger = func(e scenarios.Expectation) {
 		ids = append(ids, e.Plan)
 		if e.Condition != nil {
-			add(*e.Condition)
+			ids = append(ids, plansIn(*e.Condition)...)
 		}
 		for _, part := range e.Parts() {
 			addTrigger(part)
@@ -50,7 +66,7 @@ func awaitedPlans(s *scenarios.Scenario, plan string) (ids []string) {
 		case step.Trigger != nil:
 			addTrigger(*step.Trigger)
 		case step.When != nil:
-			add(*step.When)
+			ids = append(ids, plansIn(*step.When)...)
 		}
 	}
 	return ids

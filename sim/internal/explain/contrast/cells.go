@@ -17,13 +17,13 @@ func (x *comparison) rowOf(p *pair) Row {
 	}
 	if m := p.moves[Base]; m.isStalled() && r.Cells[Base].Remark != Delayed {
 		isOwn := func(f *account.Failure) bool { return !x.runs[Changed].hasFault(f, x.runs[Base]) }
-		r.Shared = slices.DeleteFunc(x.runs[Base].known.Delaying(m.Played), isOwn)
+		r.Shared = slices.DeleteFunc(x.runs[Base].delaying(m), isOwn)
 		if len(r.Shared) > 0 {
 			r.Due = m.Fate.Due
 		}
 	}
 	if m := p.moves[Changed]; m.isStalled() && !m.Fate.IsWithheld() {
-		r.Delay = &Delay{From: max(m.Fate.Due, m.Fate.Made), By: x.runs[Changed].known.Delaying(m.Played)}
+		r.Delay = &Delay{From: max(m.Fate.Due, m.Fate.Made), By: x.runs[Changed].delaying(m)}
 	}
 	return r
 }
@@ -54,12 +54,12 @@ func (p *pair) stage() string {
 
 func (x *comparison) cellOf(p *pair, side int) Cell {
 	r, m, other := x.runs[side], p.moves[side], p.moves[1-side]
-	c := Cell{State: m.state(), At: m.at(), Version: m.answered()}
+	c := Cell{State: m.state(), At: m.committedAt(), Version: m.answered()}
 	if m == nil {
 		c.Remark = x.hindranceOf(p, side)
 		return c
 	}
-	awaited := m.Fate.Awaited
+	awaited, passed := m.Fate.Awaited, r.deadlineBeforeCommit(m)
 	switch {
 	case !c.counts() && awaited != nil && awaited.InVain && awaited.Verb != "" && awaited.ForVersion == 0 && !awaited.OtherText:
 		c.Remark, c.Others = Needed, []*terms.Move{{Capital: awaited.Capital, Verb: awaited.Verb, Plan: m.Plan}}
@@ -68,6 +68,8 @@ func (x *comparison) cellOf(p *pair, side int) Cell {
 			c.Stage = x.stageToName(r.moves[i].pair)
 		}
 	case c.State == NotMade || c.State == Uncommitted:
+	case passed != nil:
+		c.Remark, c.Late = PastDeadline, c.At.Sub(passed.Time)
 	case p.changesVersion():
 		c.Remark = ForVersion
 	case c.State == AfterVote && other.state() != Counted && len(m.Fate.Missed) == 0: // it was never meant for the vote
@@ -81,7 +83,7 @@ func (x *comparison) cellOf(p *pair, side int) Cell {
 	case p.overtook[side] != nil:
 		c.Remark, c.Others = After, p.overtook[side]
 	case m.isStalled():
-		c.Remark, c.By = Delayed, r.known.Delaying(m.Played)
+		c.Remark, c.By = Delayed, r.delaying(m)
 		c.IsOwn = slices.ContainsFunc(c.By, func(f *account.Failure) bool { return !x.runs[1-side].hasFault(f, r) })
 	case x.hindranceOf(p, side) == HeardLate:
 		c.Remark = HeardLate

@@ -11,7 +11,7 @@ import (
 func (x *comparison) choose() []*pair {
 	if i := slices.IndexFunc(x.pairs, func(p *pair) bool { return x.isRelevant(p) && x.isDirect(p) }); i >= 0 {
 		x.pick(x.pairs[i])
-	} else if i := slices.IndexFunc(x.pairs, x.isDirect); i >= 0 {
+	} else if i := slices.IndexFunc(x.pairs, x.isIndirectCause); i >= 0 {
 		x.pick(x.pairs[i])
 	}
 	var counted []*pair // in the votes of both runs
@@ -21,7 +21,7 @@ func (x *comparison) choose() []*pair {
 		}
 		a, b := p.moves[Base], p.moves[Changed]
 		countsInBoth := a.state() == Counted && b.state() == Counted
-		if x.changesResult(p) || countsInBoth && makesText(&a.Move) && a.at() != b.at() {
+		if x.changesResult(p) || countsInBoth && makesText(&a.Move) && p.differs() {
 			x.pick(p)
 		}
 		if countsInBoth {
@@ -34,6 +34,11 @@ func (x *comparison) choose() []*pair {
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(x.pairs), func(p *pair) bool { return !p.isChosen })
+}
+
+// isIndirectCause reports whether the change edits a move, or a fault delays one that the plan can depend on.
+func (x *comparison) isIndirectCause(p *pair) bool {
+	return p.isEdited || x.isDirect(p) && x.dependsOn(p.either().Plan)
 }
 
 // pick chooses a pair, and the moves that trigger it if they differ.
@@ -100,7 +105,7 @@ func (x *comparison) bothAdopt() bool {
 
 func (p *pair) differs() bool {
 	a, b := p.moves[Base], p.moves[Changed]
-	return a.state() != b.state() || a.at() != b.at()
+	return a.state() != b.state() || a.at() != b.at() || a.committedAt() != b.committedAt()
 }
 
 func (x *comparison) isDirect(p *pair) bool {

@@ -1,0 +1,48 @@
+package report_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/sim/report"
+)
+
+const threeWhoConsent = `format: 2
+capitals: {a: {policy: consent}, b: {policy: consent}, c: {policy: consent}}
+procedure: {rule: majority, window: 20s}
+`
+
+func TestAProposalThatIsCommittedAfterItsDeadlineIsTheCause(t *testing.T) {
+	run := playOnMachines(t, threeWhoConsent+`script:
+  - {at: 0s, repeat: 5, every: 5s, propose: w, by: a}
+  - {at: 12s, drop: everything, rate: 75%, for: 30s}
+`)
+	got := text(t, run, report.Options{Width: 300})
+	checkText(t, got, "delayed A's proposal from day 1 00:00:15 to day 1 00:00:42, 7 seconds past the deadline",
+		"w-4 lapsed, because lossy links delayed A's proposal")
+	if strings.Contains(got, "(w-5)") || strings.Contains(got, "prevented B's consent") {
+		t.Errorf("got\n%s\nwant neither another plan's move nor B's consent as the cause", got)
+	}
+}
+
+func TestAnExpectationAboutANodeThatIsDown(t *testing.T) {
+	const script = "script: [{at: 0s, repeat: 2, every: 5s, propose: w, by: a}, {at: 2s, crash: c}]\n"
+	for expect, isDown := range map[string]bool{
+		"{plan: w, is: adopted, node: c}":           true,
+		"{plan: w-2, is: adopted, node: [a, c]}":    true,
+		"{plan: w-2, is: adopted, node: c, at: 9s}": true,
+		"{plan: w-2, is: adopted, node: c, at: 1s}": false,
+		"{plan: w-2, is: lapsed, node: a}":          false,
+	} {
+		all, _ := outputs(t, playOnMachines(t, threeWhoConsent+script+"expect: ["+expect+"]"))
+		for form, got := range all {
+			if strings.Contains(got, "node was down when this expectation was checked") != isDown {
+				t.Errorf("%s: got in %s\n%s\nwant the node to be called down: %v", expect, form, got, isDown)
+			}
+		}
+		got := all["--quiet"]
+		if isDown && (strings.Contains(got, "would be the same") || strings.Contains(got, "for context")) {
+			t.Errorf("%s: got\n%s\nwant the crash not to be called harmless", expect, got)
+		}
+	}
+}
