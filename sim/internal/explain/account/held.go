@@ -49,7 +49,8 @@ func (r *Run) Delaying(m *sim.Played) []*Failure {
 	}
 	b := New(&r.scenario.Charter)
 	b.Know(r)
-	return b.machines.delayed(x, r.report.EndedAt).By
+	last := r.lastWithoutQuorum(x.Capital, x.from, x.lastHeld(r.report.EndedAt))
+	return b.machines.failuresDuring(x.Capital, x.from, last)
 }
 
 // placed is a move, and the log index of the last one before it.

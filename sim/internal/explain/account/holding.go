@@ -38,6 +38,20 @@ func (b *Book) LaterFailures(x *sim.Wait) []*Failure {
 	return slices.DeleteFunc(slices.Clone(all), func(f *Failure) bool { return slices.Contains(first, f) })
 }
 
+// lastWithoutQuorum shortens a wait to the time before the capital could first reach a quorum.
+// A move that stayed stuck even then did not need any later failure to hold it back.
+func (r *Run) lastWithoutQuorum(capital string, from, last terms.Instant) terms.Instant {
+	if !r.stops(capital, r.standing(from), from) {
+		return from
+	}
+	for _, at := range r.changes() {
+		if from < at && at <= last && !r.stops(capital, r.standing(at), at) {
+			return at - 1
+		}
+	}
+	return last
+}
+
 // failuresDuring returns the failures that kept a capital from a quorum from one instant up to another.
 func (m *machines) failuresDuring(capital string, from, last terms.Instant) []*Failure {
 	if m.run == nil || m.run.report == nil {

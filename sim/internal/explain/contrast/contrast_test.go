@@ -159,3 +159,26 @@ func TestATriggerOfOnlyOneRunIsNotNamed(t *testing.T) {
 		t.Errorf("want the proposal's row without a trigger:\n%s", got)
 	}
 }
+
+func TestAFaultIsNotBlamedForAMoveThatWasStuckWithoutIt(t *testing.T) {
+	const slow = "  - {at: 7s, slow: [a, b], by: 400ms}\n"
+	const stuck = `format: 2
+capitals: {a: {policy: consent}, b: {policy: consent}, c: {policy: consent}}
+procedure: {rule: majority, window: 10s}
+script:
+  - {at: 0s, repeat: 10, every: 5s, propose: w, by: a}
+  - {at: 12s, wipe: c}
+  - {at: 22s, restart: c}
+  - {at: 42s, isolate: c}
+` + slow
+	base, changed := play(t, stuck), play(t, edit(stuck, slow, ""))
+	for _, plan := range []string{"w-4", "w-6"} {
+		page := text.NewPage(text.Options{Width: 200})
+		table := report.WordsIn(base.Scenario).Contrast(contrast.Of(base, changed, plan))
+		table.Write(page, "", "AS WRITTEN", "CHANGED")
+		got := page.String()
+		if strings.Contains(got, "partition") || plan == "w-4" && !strings.Contains(got, "delayed by the lost disk") {
+			t.Errorf("%s: want only the faults that made the wait begin:\n%s", plan, got)
+		}
+	}
+}
