@@ -182,26 +182,20 @@ func (a *answer) notesOf(p *PlanSummary) (all []planNote) {
 	return all
 }
 
-// timeToAgreement says how long the plans took. Of several plans, it names the one that took longest.
+// timeToAgreement says when the plans were adopted. It does not rank several plans, since a plan that is
+// proposed later is also adopted later.
 func timeToAgreement(s subject) string {
 	first := s.plans[0].Time
-	least, lowMedian, highMedian, slowest := first.Least, first.Median, first.Median, s.plans[0]
+	least, most := first.Least, first.Most
 	for _, p := range s.plans {
-		least = min(least, p.Time.Least)
-		lowMedian, highMedian = min(lowMedian, p.Time.Median), max(highMedian, p.Time.Median)
-		if p.Time.Most > slowest.Time.Most {
-			slowest = p
-		}
+		least, most = min(least, p.Time.Least), max(most, p.Time.Most)
 	}
-	median, worst := about(highMedian), about(slowest.Time.Most)
-	if about(least) == worst {
-		return fmt.Sprintf("to agreement%s: %s", s.on, worst)
+	measure := "from the start of the run to agreement" + s.on
+	switch {
+	case about(least) == about(most):
+		return fmt.Sprintf("%s: %s", measure, about(most))
+	case len(s.plans) > 1:
+		return fmt.Sprintf("%s: between %s and %s", measure, about(least), about(most))
 	}
-	if about(lowMedian) != median {
-		median = "from " + about(lowMedian) + " to " + median
-	}
-	if len(s.plans) > 1 {
-		worst += " (" + slowest.ID + ")"
-	}
-	return fmt.Sprintf("to agreement%s: median %s, worst %s", s.on, median, worst)
+	return fmt.Sprintf("%s: median %s, worst %s", measure, about(first.Median), about(most))
 }

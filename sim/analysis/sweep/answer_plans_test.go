@@ -22,7 +22,7 @@ func TestManyPlansShareTheLinesOfAnAnswer(t *testing.T) {
 		"In every run, aid-3 to aid-9 are LAPSED",
 		"In every run, truce is WITHDRAWN",
 		"changed the outcome of each of aid-3 to aid-9 in 2 runs: lapsed instead of adopted",
-		"to agreement on each of aid-1 and aid-2: median from no time to 10s, worst 10s (aid-2)",
+		"from the start of the run to agreement on each of aid-1 and aid-2: between no time and 10s",
 	} {
 		if strings.Count(got, want) != 1 {
 			t.Errorf("want %q once in:\n%s", want, got)
