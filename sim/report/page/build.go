@@ -243,7 +243,7 @@ func endingOf(run *Run) *filmEnding {
 	for i, x := range r.Findings {
 		if machine := forReport.AboutMachines(i); !machine || !run.NoMachines {
 			if !x.Held && !x.Unjudged && i < len(run.Scenario.Expect) {
-				e.Unexpected = cmp.Or(e.Unexpected, surprise.Deciding(&run.Scenario.Expect[i], x.Facts)[0].Plan)
+				e.Unexpected = cmp.Or(e.Unexpected, unexpectedPlan(r, surprise.Deciding(&run.Scenario.Expect[i], x.Facts)))
 			}
 			expected, found := w.Finding(r, i)
 			e.Findings = append(e.Findings, filmFinding{machine, expected, x.Held, found})
@@ -258,6 +258,19 @@ func endingOf(run *Run) *filmEnding {
 		e.Checks = append(e.Checks, filmFinding{true, fmt.Sprintf("%s: %s compared", report.Clean(c.Name), text.Count(c.Compared, "thing")), c.Held, report.Clean(c.Detail)})
 	}
 	return e
+}
+
+// unexpectedPlan returns the plan to show for the failed parts of an expectation. The page shows the record,
+// so a plan that is in the record, and only lags on some node, comes last.
+func unexpectedPlan(r *sim.Report, parts []surprise.Part) string {
+	for _, part := range parts {
+		isRecorded := func(v terms.PlanView) bool { return v.ID == part.PlanID() && v.Version > 0 }
+		onlyLags := part.ReadsOldCopy(r) && slices.ContainsFunc(r.Plans, isRecorded)
+		if part.Plan != "" && !onlyLags {
+			return part.Plan
+		}
+	}
+	return parts[0].Plan
 }
 
 // forReport returns the run as package report needs it.

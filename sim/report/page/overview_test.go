@@ -216,3 +216,20 @@ script:
 		}
 	}
 }
+
+func TestThePageOpensOnAPlanThatFailedRatherThanOnALaggingCopy(t *testing.T) {
+	const talks = `format: 2
+capitals: {a: {policy: consent}, b: {policy: consent}, c: {policy: consent}}
+procedure: {rule: majority, window: 10s}
+script:
+  - {at: 0s, repeat: 4, every: 5s, propose: w, by: a}
+  - {at: 2s, isolate: c}
+`
+	const crash = "  - {at: 12s, crash: b}\n"
+	for _, x := range []struct{ fault, node, want string }{{crash, "c", "w-4"}, {crash, "everyone", "w-4"}, {"", "c", "w-2"}} {
+		source := talks + x.fault + "expect: [{plan: w, is: adopted, node: " + x.node + "}]\n"
+		if got := endingOf(play(t, "s.yaml", []byte(source))).Unexpected; got != x.want {
+			t.Errorf("the page opens on %q, want %q:\n%s", got, x.want, source)
+		}
+	}
+}
