@@ -79,6 +79,13 @@ func BenchmarkCommands(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
+	stressFile := func(name string) command {
+		text, err := os.ReadFile(filepath.Join("analysis", "stress", "testdata", name))
+		if err != nil {
+			b.Fatal(err)
+		}
+		return command{"stress --json", text}
+	}
 	b.Run("stress:run/library", func(b *testing.B) { benchmarkStress(b, program) })
 	b.Run("stress/eight", func(b *testing.B) { benchmarkEight(b, program) })
 	b.Run("stress/lopsided", func(b *testing.B) { benchmarkLopsided(b, program) })
@@ -103,6 +110,8 @@ func BenchmarkCommands(b *testing.B) {
 		{name: "stress/short=5", large: command{"stress", grown.Amended(5)}},
 		{name: "stress/short=15", large: command{"stress", grown.Amended(15)}},
 		{name: "stress/short=50", large: command{"stress", grown.Amended(50)}},
+		{name: "stress/leader-crashes", large: stressFile("ten-plans.yaml")},
+		{name: "stress/plans=20", large: stressFile("twenty-plans.yaml")},
 		{name: "stress/capitals=50", large: command{"stress", grown.Troubled()}},
 		{name: "sweep/one-month-truce", large: command{"sweep --direct --runs 20000", month}},
 		{"direct/plans=300:30", command{direct, grown.Scenario(grown.Plans, 300)}, command{direct, grown.Scenario(grown.Plans, 30)}},
