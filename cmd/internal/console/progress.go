@@ -42,11 +42,24 @@ func (e *Env) NewProgress(label string, jobs int) *progress {
 	if !ok {
 		return nil
 	}
+	columns, _, _ := term.GetSize(fd) // 0 after an error
 	bar := progressbar.NewOptions(barSteps, progressbar.OptionSetWriter(e.Stderr), progressbar.OptionSetDescription(label),
-		progressbar.OptionSetWidth(30), progressbar.OptionThrottle(100*time.Millisecond), progressbar.OptionClearOnFinish())
+		progressbar.OptionSetWidth(barWidth(label, columns)),
+		progressbar.OptionThrottle(100*time.Millisecond), progressbar.OptionClearOnFinish())
 	p := &progress{bar: bar, started: time.Now(), parts: make([]float64, jobs), out: e.Stderr, fd: fd}
 	p.timer = time.AfterFunc(barDelay, p.show)
 	return p
+}
+
+// barWidth returns the width of a bar in a terminal with some columns, which are 0 if unknown. It leaves room for
+// the ^C that the terminal echoes. If that wrapped to a new line, erase would miss the first line of the note.
+func barWidth(label string, columns int) int {
+	const widest = 30
+	if columns == 0 {
+		return widest
+	}
+	besides := len(label) + len(" 100% ||  [10m10s:10m10s] ^C ")
+	return max(1, min(widest, columns-besides))
 }
 
 // show draws the bar as it is.
@@ -98,6 +111,9 @@ const eraseLineAbove = "\r" + ansi.CUU1 + ansi.EraseEntireLine
 // erase removes the bar and the note from the screen.
 func (p *progress) erase() {
 	_ = p.bar.Clear()
+	if p.noteLines > 0 {
+		_, _ = io.WriteString(p.out, ansi.EraseEntireLine) // a ^C can stand after the bar
+	}
 	_, _ = io.WriteString(p.out, strings.Repeat(eraseLineAbove, p.noteLines))
 	p.noteLines = 0
 }

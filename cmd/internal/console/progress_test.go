@@ -28,3 +28,17 @@ func TestANoteReplacesTheLastOneAndLeavesNothingBehind(t *testing.T) {
 		}
 	}
 }
+
+func TestABarLeavesRoomForAnEchoedInterrupt(t *testing.T) {
+	const label = "trying faults"
+	for columns := 45; columns <= 80; columns++ {
+		bar := progressbar.NewOptions(barSteps, progressbar.OptionSetWriter(&strings.Builder{}),
+			progressbar.OptionSetDescription(label), progressbar.OptionSetWidth(barWidth(label, columns)))
+		if err := bar.RenderBlank(); err != nil {
+			t.Fatal(err)
+		}
+		if line := bar.String() + "^C"; !strings.Contains(line, label) || len(line) > columns {
+			t.Errorf("%q does not fit %d columns", line, columns)
+		}
+	}
+}
