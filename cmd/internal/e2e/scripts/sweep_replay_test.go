@@ -59,8 +59,10 @@ func (d desk) replayOf(status int, args ...string) string {
 		named = append(named, match[1])
 	}
 	failed, commands := d.failedInFile("runs.jsonl"), slices.Compact(harness.PrintedCommands(out))
-	if got != status || !slices.Equal(named, failed[:min(5, len(failed))]) || len(commands) != 1 {
-		d.t.Fatalf("sweep %q: want status %d, the first five of the runs %v, and one command; got status %d:\n%s",
+	namesRuns := slices.Equal(named, failed[:min(5, len(failed))])
+	namesCase := named == nil && strings.Contains(out, "\n- south.replies_in 6d\n") // the failed case of a list
+	if got != status || !namesRuns && !namesCase || len(commands) != 1 {
+		d.t.Fatalf("sweep %q: want status %d, the failed case or the first five of the runs %v, and one command; got status %d:\n%s",
 			args, status, failed, got, out)
 	}
 	return commands[0]
