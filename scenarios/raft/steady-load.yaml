@@ -14,3 +14,4 @@ script:
 expect:
   - {plan: aid, outcome: adopted, node: everyone}
   - {logs: equal}
+  - {node: everyone, raft_term: 6..99} # the first term is 2, and each crash needs an election
