@@ -6,6 +6,7 @@ import (
 	"hash/fnv"
 	"math/rand/v2"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -23,6 +24,9 @@ const storedFindings = "testdata/findings.txt"
 
 // narrowWindows has the seeds in which only some lengths do harm, because of a policy or of the file's own faults.
 var narrowWindows = []int{6, 15, 26, 49, 85, 89, 95}
+
+// lastFlag matches the last field of a printed change, which only words a sentence and is not in the digest.
+var lastFlag = regexp.MustCompile(` (true|false)\}`)
 
 // troubledScenario gives a small scenario faults of its own, and perhaps a fallback.
 func troubledScenario(seed int) string {
@@ -63,6 +67,7 @@ func TestTheSavingsLoseNoFinding(t *testing.T) {
 		r := must(stress.Test(t.Context(), []byte(text), o))
 		for _, f := range r.Findings {
 			changes := strings.ReplaceAll(fmt.Sprint(f.Changes), " }", "}") // the digest omits an empty ReplacedBy
+			changes = lastFlag.ReplaceAllString(changes, "}")
 			found += fmt.Sprintln(f.Kind, f.Capital, f.CutOff, f.From, f.For, f.UpTo, f.AlsoFor, changes)
 		}
 		digest := fnv.New64a()

@@ -186,7 +186,7 @@ func TestNamesInAVersion(t *testing.T) {
 		{len(whole.Charter.Terms), "6"},
 		{s.Plans[0].Draft.Terms, "[{talks-2 often-2} {untabled-1 true} {watch un}]"},
 		{s.Wordings, "[{talks-2 is often-2 They meet often.}]"},
-		{s.Requirements, "[{{0 0} [talks-2 is often-2] [watch is un]} {{0 0} [watch is un] [talks-2 is often-2]} {{0 0} [watch is un] [untabled-1 is false]}]"},
+		{s.Requirements, "[{{0 0 0} [talks-2 is often-2] [watch is un]} {{0 0 0} [watch is un] [talks-2 is often-2]} {{0 0 0} [watch is un] [untabled-1 is false]}]"},
 		{s.Parties[0].Policy.RedLines, "[[talks-2 is often-2 untabled-1-2 is 5] [talks-2 is not untabled-1-2]]"},
 		{table.Move(said).Set, "[{talks-2 untabled-1-2} {watch unknown}]"},
 		{table.Move(said).Citing, "[untabled-1-2 unknown]"},
