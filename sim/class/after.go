@@ -135,7 +135,7 @@ func (c *Class) afterRoom(r *room, names bool) AfterRoom {
 			a.Story[i].Person = c.madeBy(r, t.Story[i].Entry).Person
 		}
 		if t.Story[i].Terms != nil {
-			a.Story[i].Points = c.points(t.Story[i].Terms)
+			a.Story[i].Points, a.Story[i].IsVersion = c.points(t.Story[i].Terms), true
 		}
 	}
 	a.Story = c.withIncidents(r, t, a.Story, names)

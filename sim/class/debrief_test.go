@@ -1,7 +1,6 @@
 package class
 
 import (
-	"encoding/json"
 	"strings"
 	"testing"
 )
@@ -53,7 +52,7 @@ func TestTimeline(t *testing.T) {
 	}
 	var minutes []int
 	for _, m := range a.Rooms[0].Story {
-		if data, _ := json.Marshal(m); strings.Contains(string(data), `"points"`) {
+		if m.IsVersion {
 			minutes = append(minutes, m.Minute)
 		}
 	}

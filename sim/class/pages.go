@@ -104,8 +104,10 @@ type Message struct {
 	Person string           `json:"person,omitempty"` // for a note: who wrote it; on the page for the discussion: who made the move
 
 	Computer bool                   `json:"computer,omitempty"` // for a move: the computer made it
-	Points   map[string]json.Number `json:"points,omitzero"`    // on the page for the discussion, for a move that proposes or changes a text: the points of this text, by capital; empty without score sheets
+	Points   map[string]json.Number `json:"points,omitempty"`   // on the page for the discussion, for a move that proposes or changes a text: the points of this text, by capital
 	verb     terms.Verb             // the verb of the move, for the table of all moves
+
+	IsVersion bool `json:"isVersion,omitempty"` // on the page for the discussion: the move proposes or changes a text
 }
 
 // News is a message from the lecturer or the scenario. It goes to all, to a room, to a seat or to

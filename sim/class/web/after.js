@@ -36,7 +36,7 @@ class After {
   row({ room, result, sign, points, rows, story }) {
     const { minutes } = this.state;
     const signed = sign === "yes" ? story.findLastIndex((s) => s.sign === "yes") : -1;
-    const strip = h("span.strip", {}, story.map(({ minute, text: words, sign: says, points: isNew }, i) => {
+    const strip = h("span.strip", {}, story.map(({ minute, text: words, sign: says, isVersion, points: isNew = isVersion }, i) => {
       const kind = i === signed ? "yes" : says === "no" || says === "machine" ? says : isNew ? "none" : "";
       if (!kind) return null;
       const mark = h(`button.${kind}`, { type: "button", "aria-label": `Minute ${minute}: ${words}`, onclick: () => this.open(room, i) }, h("i"));

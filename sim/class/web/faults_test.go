@@ -53,7 +53,7 @@ func TestTimelineMarks(t *testing.T) {
 	state := s.states["after"]
 	state["texts"], state["sheets"], state["rooms"] = []any{}, []any{}, state["rooms"].([]any)[:1]
 	valueAt(state, "rooms", 0).(object)["story"] = []any{
-		object{"minute": 1, "text": "amended", "sign": "none", "points": object{}},
+		object{"minute": 1, "text": "amended", "sign": "none", "isVersion": true},
 		object{"minute": 2, "text": "crashed", "sign": "machine"},
 		object{"minute": 2, "text": "closed", "sign": "none"},
 	}
