@@ -34,9 +34,12 @@ func (p *Parser) capitals(f syntax.Value) {
 	}
 	p.deriveIDs(v)
 	c := &p.Scenario.Charter
+	strayWeights := p.rejectStrayWeights(v)
 	for _, e := range p.Named(v, "{kyiv: {role: belligerent}}", syntax.KeysOf["capital"]) {
 		p.checkName(v.ValueOf(e), e.Key)
-		c.Capitals = append(c.Capitals, p.capital(e.Key, e.Name, v.ValueOf(e)))
+		capital := p.capital(e.Key, e.Name, v.ValueOf(e))
+		capital.Weights = append(capital.Weights, strayWeights[e.Key]...)
+		c.Capitals = append(c.Capitals, capital)
 	}
 	p.checkWeights(v)
 	if len(p.Broken) == 0 && !slices.ContainsFunc(c.Capitals, func(c terms.Capital) bool { return c.VotesInRaft() }) {

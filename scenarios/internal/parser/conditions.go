@@ -53,6 +53,7 @@ func (p *Parser) condition(v syntax.Value, about planContext) terms.Condition {
 		c := allOf(p.conditions(v, about))
 		p.noteVetoTests(v, c)
 		return c
+	case v.Kind == syntax.Mapping && p.rejectsGuessedConsent(v):
 	case v.Kind == syntax.Mapping:
 		c := allOf(p.conditionsIn(v, about))
 		if not, ok := v.Get("not"); ok {

@@ -70,6 +70,10 @@ func (p *Parser) rejectCondition(v syntax.Value) {
 		hint = ""
 		delete(p.Meant, v.Pos)
 	}
+	if cure := p.consentCure(v); cure != "" {
+		hint = cure
+		delete(p.Meant, v.Pos)
+	}
 	if hint == "" {
 		hint = "use {plan: PLAN, is: STATE} for a state, or {consented: CAPITAL} for a consent"
 		if p.inWhen {

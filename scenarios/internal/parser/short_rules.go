@@ -63,6 +63,8 @@ func (p *Parser) rejectRule(v syntax.Value, known []string) {
 		hint = fmt.Sprintf("to require at least that many consents, use rule: {yes: %d}", n)
 	} else if isShare(rest) {
 		hint = "use rule: " + spelling.WriteText(rest)
+	} else if hasWordOf(key, []string{"weighted", "weight", "weights"}) {
+		hint = p.weightedRuleHint()
 	} else if rest == key && syntax.MeantWord(v.Text, known) != "" {
 		hint = p.suggest(v, known)
 	}

@@ -253,6 +253,9 @@ func (p *Parser) valueOfKind(t *terms.Term, v syntax.Value) terms.Value {
 // The test {set: true} holds if the plan sets the term, and {set: false} if it does not.
 func (p *Parser) test(t *terms.Term, v syntax.Value) terms.Test {
 	q := terms.Test{Term: t.ID, Op: terms.OpIn}
+	if p.rejectsEmptyTest(t, v) {
+		return q
+	}
 	if v.Kind == syntax.Mapping {
 		p.checkMapping(v, "this mapping", syntax.KeysOf["isSet"])
 		if q.Op = terms.OpUnset; p.Bool(p.Need(v, "set", "true if the plan must set the term, or false if it must not")) {
@@ -261,6 +264,9 @@ func (p *Parser) test(t *terms.Term, v syntax.Value) terms.Test {
 		return q
 	}
 	t = p.usedAs(t, p.useInTest(t, v))
+	if p.rejectsAnyWord(t, v) {
+		return q
+	}
 	written := v
 	if op, operand, found := spelling.CutComparisonSign(v.Text); found {
 		q.Op, v = op, v.WithText(operand, v.Pos)
@@ -306,6 +312,9 @@ func (p *Parser) comparison(t *terms.Term, v syntax.Value, q terms.Test) terms.T
 // If no term has the id "term", the tests can also stand under this key, as in a condition:
 // {term: {force: un}}.
 func (p *Parser) tests(v syntax.Value) (all []terms.Test) {
+	if p.rejectsTermAlone(v) {
+		return nil
+	}
 	for _, e := range p.Pairs(v, "{force: un} or {troops: \"<= 5000\"}") {
 		if e.Key == "term" && e.Value.Kind == syntax.Mapping && p.Scenario.Charter.Term("term") == nil {
 			all = append(all, p.tests(v.ValueOf(e))...)

@@ -50,7 +50,7 @@ capitals:
   paris: {scores: {force: {un: 1}}, policy: {concession: {conceder: 0.2}}} # error: capitals.paris.policy.concession.conceder: the exponent must be positive: below 1 for "boulware", and above 1 for "conceder"
   rome: {scores: {force: {un: 1}}, policy: {concession: {exponent: 0}}} # error: the exponent must be positive:
   oslo: {policy: {needs: [{}]}} # error: capitals.oslo.policy.needs[0]: expected a term and a value
-  bern: {policy: {red_lines: [{force: []}, {force: {}}]}} # error: capitals.bern.policy.red_lines[0].force: expected at least one value & capitals.bern.policy.red_lines[1].force.set: "set" is missing or empty; expected true if the plan
+  bern: {policy: {red_lines: [{force: []}, {force: {}}]}} # error: capitals.bern.policy.red_lines[0].force: expected at least one value & capitals.bern.policy.red_lines[1].force: missing value
   lima: {policy: {concession: {linear: true}}} # error: capitals.lima.policy: "concession" requires "scores"; add scores for this capital, or remove "concession"
   prague:
     scores:
