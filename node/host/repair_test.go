@@ -165,6 +165,7 @@ func TestDeletedDataFolders(t *testing.T) {
 			if ctx.Err() != nil {
 				t.Fatalf("%s has the state %s (%s). Want %s, with its data folder in the reason: %t. If false, want leader or follower", x.ID, x.State, x.Why, host.Unsaved, unsaved)
 			}
+			time.Sleep(20 * time.Millisecond) // polling without a pause would keep a processor busy
 		}
 	}
 	for i, h := range hosts {

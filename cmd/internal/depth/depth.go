@@ -24,10 +24,13 @@ func IsFull() bool {
 	return !testing.Short() && os.Getenv("PARLEY_DEPTH") != "ci"
 }
 
-// Cases returns how many cases a test runs: all at full depth, and otherwise a tenth.
+// Cases returns how many cases a test runs: all at full depth, a tenth at the depth ci, and a twentieth at the short depth.
 func Cases[N count](all N) N {
-	if IsFull() {
+	switch {
+	case IsFull():
 		return all
+	case testing.Short():
+		return (all + 19) / 20
 	}
 	return (all + 9) / 10
 }

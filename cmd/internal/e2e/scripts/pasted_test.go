@@ -5,6 +5,7 @@ package scripts
 import (
 	"fmt"
 	"io/fs"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"os/exec"
@@ -178,7 +179,7 @@ var errands = map[string]func(d desk){
 
 func TestAdviceAboutFilesCanBePasted(t *testing.T) {
 	t.Parallel()
-	for kind, errand := range errands {
+	for _, kind := range depth.Share(t, slices.Sorted(maps.Keys(errands))) {
 		for _, seed := range depth.Seeds(uint64(5)) {
 			t.Run(fmt.Sprint(kind, "/seed=", seed), func(t *testing.T) {
 				t.Parallel()
@@ -187,7 +188,7 @@ func TestAdviceAboutFilesCanBePasted(t *testing.T) {
 				if err := os.Mkdir(d.dir, 0o700); err != nil {
 					t.Fatal(err)
 				}
-				errand(d)
+				errands[kind](d)
 				err := filepath.WalkDir(top, func(path string, _ fs.DirEntry, err error) error {
 					if filepath.Base(path) == "marker" {
 						return fmt.Errorf("a name was run as shell code, and created %q", path)
