@@ -258,8 +258,9 @@ export class Drawing {
     this.solids.push(box);
     this.bands.push({ span, lane, box });
     this.shapes.push(s("rect.copy", { ...rectOf(box), rx: 4 }));
+    const above = { x: box.left + GRIP, y: lane.y - 12 }; // clear of the line that marks the moment at which the band begins
     const placesOf = (/** @type {string[]} */ texts) =>
-      [...placesIn(box, lane.y + 5, texts, PLAIN), ...texts.map((text) => ({ text, x: box.left, y: lane.y - 12 }))];
+      [...placesIn(box, lane.y + 5, texts, PLAIN), ...texts.map((text) => ({ text, ...above }))];
     this.label(RANK.no, "of-phase", [...placesOf(span.words.slice(0, -1)), ...placesOf(span.words.slice(-1))]); // the last says least
   }
 
@@ -361,6 +362,7 @@ export class Drawing {
       ...(hasRoomBelow ? [{ text, x: x - MARK, y: y + 23 }, { text, x: x + MARK, y: y + 23, anchor: "end" }] : []),
     ]);
     const before = texts.map((text) => ({ text, x: x - MARK - 3, y: y - 6, anchor: "end" }));
+    if (mark.setsOff?.length) forms.unshift(before[0]); // the arrow to a reaction leaves to the right, and would cross the label
     const isPlain = rank === RANK.usual && this.frame.lanes.length > FEW_ROWS;
     const isOnce = isPlain || lane.capitals.length > 1;
     const once = lane.capitals.length > 1 ? `${y} ${own[0]}` : own[0];

@@ -6331,7 +6331,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.solids.push(box);
       this.bands.push({ span, lane, box });
       this.shapes.push(s("rect.copy", { ...rectOf(box), rx: 4 }));
-      const placesOf2 = (texts) => [...placesIn(box, lane.y + 5, texts, PLAIN), ...texts.map((text) => ({ text, x: box.left, y: lane.y - 12 }))];
+      const above = { x: box.left + GRIP, y: lane.y - 12 };
+      const placesOf2 = (texts) => [...placesIn(box, lane.y + 5, texts, PLAIN), ...texts.map((text) => ({ text, ...above }))];
       this.label(RANK.no, "of-phase", [...placesOf2(span.words.slice(0, -1)), ...placesOf2(span.words.slice(-1))]);
     }
     /**
@@ -6427,6 +6428,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         ...hasRoomBelow ? [{ text, x: x - MARK, y: y + 23 }, { text, x: x + MARK, y: y + 23, anchor: "end" }] : []
       ]);
       const before = texts.map((text) => ({ text, x: x - MARK - 3, y: y - 6, anchor: "end" }));
+      if (mark2.setsOff?.length) forms.unshift(before[0]);
       const isPlain = rank2 === RANK.usual && this.frame.lanes.length > FEW_ROWS;
       const isOnce = isPlain || lane.capitals.length > 1;
       const once = lane.capitals.length > 1 ? `${y} ${own[0]}` : own[0];
