@@ -12,12 +12,7 @@ import (
 func DecidingBetween(with, without *sim.Report, plan string) []Hindrance {
 	run := RunOf(with.Scenario, with)
 	run.noReplays = true
-	b := New(&with.Scenario.Charter)
-	b.Know(run)
-	for i := range with.Record {
-		b.Take(&with.Record[i])
-	}
-	b.End(with.EndedAt)
+	b := bookAtEnd(run)
 	var seen []string // plans can require each other
 	for ; plan != "" && !slices.Contains(seen, plan); plan = changedRelative(with, without, plan) {
 		if moves := b.deciding(planIn(with, plan), []*sim.Report{without}); len(moves) > 0 {
