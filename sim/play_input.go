@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/parley-sim/parley/scenarios"
 )
@@ -16,8 +15,10 @@ func checkComplete(s *scenarios.Scenario, on Backend) error {
 		return errors.New("it is nil")
 	}
 	if err := s.Charter.Validate(); err != nil {
-		first, _, _ := strings.Cut(err.Error(), "\n") // one problem to a line
-		return fmt.Errorf("its charter is not valid (%s)", first)
+		if all, isSeveral := err.(interface{ Unwrap() []error }); isSeveral {
+			err = all.Unwrap()[0] // one problem keeps the message on one line
+		}
+		return fmt.Errorf("its charter is not valid (%w)", err)
 	}
 	if len(s.Parties) < len(s.Charter.Capitals) {
 		return fmt.Errorf("it has %d capitals, but %d entries in Parties", len(s.Charter.Capitals), len(s.Parties))
