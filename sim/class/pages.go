@@ -145,7 +145,7 @@ type SeatState struct {
 	News     []News            `json:"news"`               // the news that the seat has received
 	Story    []Message         `json:"story"`              // the moves in the room, as sentences
 	Machine  string            `json:"machine,omitempty"`  // if the capital's machine is down or cannot reach a quorum: a sentence that says so
-	AcceptIf string            `json:"acceptIf,omitempty"` // while the seat's "Accept if" lasts: what it waits for, in sentences; or that a failed move has ended it
+	AcceptIf string            `json:"acceptIf,omitempty"` // what the seat's "Accept if" waits for, or that a failed move has ended it
 	Claim    *Claim            `json:"claim,omitempty"`    // another phone wants to be this person
 	Asks     int               `json:"asks,omitempty"`     // this phone waits for an answer to its claim, which has this number; then Seat is null
 }

@@ -179,7 +179,10 @@ class Desk {
     const find = () => this.room(number).seats.find((seat) => seat.id === id);
     const el = this.open(`${find().name}, room ${number}`, () => ({ ...find(), places: this.places.filter((p) => p.room !== number || p.seat !== id) }), ({ people, pen, policy, places }) => {
       const change = (does, more) => this.send("seat", { room: number, seat: id, do: does, ...more });
-      if (!people.length) return h("p", {}, "Nobody sits here, so the computer plays this seat. To seat a student here, choose “Move to …” beside the student's name, in the menu of their seat.");
+      if (!people.length) {
+        return h("p", {}, "Nobody sits here, so the computer plays this seat. " +
+          "To seat a student here, choose “Move to …” beside the student's name, in the menu of their seat.");
+      }
       return [people.map((person) => h("div.person", {}, h("b", {}, person), person === pen ? h("span.sub", {}, "holds the pen") : h("button.btn", { type: "button", "data-key": `pen ${person}`, onclick: () => change("pen", { person }) }, "Give the pen"),
         this.seatsFor(person, places))),
       h("div.row", {}, this.button("Write to them", () => {

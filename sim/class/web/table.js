@@ -204,7 +204,9 @@ export class Table {
       yes.disabled = !Object.keys(values).length;
     };
     draw();
-    const question = this.ask("What must change before you accept?", h("div.terms", {}, terms.list), h("p.sub", {}, "You accept automatically if the plan is amended to exactly these terms before the vote closes, also in several steps. Your next vote or proposal cancels this."), yes);
+    const effect = "You accept automatically if the plan is amended to exactly these terms before the vote closes, also in several steps. " +
+      "Your next vote or proposal cancels this.";
+    const question = this.ask("What must change before you accept?", h("div.terms", {}, terms.list), h("p.sub", {}, effect), yes);
   }
 
   sayNo() {
@@ -247,7 +249,8 @@ function drawParties({ rule, parties, faults, lost }) {
   const label = (p) => (p.subject ? ` (${p.subject}: ${p.word})` : ` ${p.word}`);
   const subject = (p) => p.subject ?? `${p.name[0].toUpperCase()}${p.name.slice(1)}`;
   const reasons = parties.filter((p) => p.sign === "no" || p.sign === "unsure" && !isOut(p));
-  return [h("ul.parties", {}, parties.map((p) => h("li", {}, sign(p.sign), p.name, p.veto && h("small.veto", {}, p.name === "you" ? "(have a veto)" : "(has a veto)"), reasons.includes(p) ? null : h("span.sr", {}, label(p))))),
+  return [h("ul.parties", {}, parties.map((p) => h("li", {}, sign(p.sign), p.name,
+    p.veto && h("small.veto", {}, p.name === "you" ? "(have a veto)" : "(has a veto)"), reasons.includes(p) ? null : h("span.sr", {}, label(p))))),
     reasons.map((p) => h(`p.${p.sign}`, {}, `${subject(p)} ${p.word}`)),
     faults.length > 0 && h("p", {}, faults.join(" ")), lost && h("p", {}, lost), h("p.sub", {}, rule)];
 }

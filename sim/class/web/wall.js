@@ -16,7 +16,8 @@ const ROWS = 12; // more rooms stand in several columns, without the names of th
 const COUNTED = {
   no: ["also says no", "also say no"], yes: ["accepts", "accept"], unsure: ["accepts if …", "accept if …"], abstain: ["abstains", "abstain"], none: ["has not voted", "have not voted"],
   // By the values of Text.Faults.
-  unknown: ["has no vote recorded", "have no vote recorded"], lost: ["vote was lost", "votes were lost"], down: ["with its node down", "with their nodes down"], "no-quorum": ["cut off from a quorum", "cut off from a quorum"],
+  unknown: ["has no vote recorded", "have no vote recorded"], lost: ["vote was lost", "votes were lost"],
+  down: ["with its node down", "with their nodes down"], "no-quorum": ["cut off from a quorum", "cut off from a quorum"],
 };
 
 class Wall {
