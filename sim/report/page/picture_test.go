@@ -21,6 +21,14 @@ const stageMoment = "#stage=p-three.17.i0t1n6i1t2n7"
 const clickPrevious = `[...document.querySelectorAll("button")]
 	.find((b) => b.textContent === "Previous" && b.checkVisibility()).click(), true`
 
+// crossedLabels lists the labels of the timeline through which the line of the moment, an arrow or a tie passes.
+const crossedLabels = `((svg) => {
+	const pointsOf = (line) => Array.from({length: line.getTotalLength()}, (_, i) => line.getPointAtLength(i));
+	const points = [...svg.querySelectorAll("path.now, .reaction, .tie")].flatMap(pointsOf);
+	const isCrossed = ({x, y, width, height}) => points.some((p) => p.x > x && p.x < x + width && p.y > y + 3 && p.y < y + height - 3);
+	return [...svg.querySelectorAll("text")].filter((label) => isCrossed(label.getBBox())).map((label) => label.textContent);
+})(document.querySelector(".timeline .plot > svg"))`
+
 // TestPicture writes the pictures of the README: unaltered screenshots of what three commands open.
 // The command `make picture` runs it.
 func TestPicture(t *testing.T) {
@@ -36,7 +44,8 @@ func TestPicture(t *testing.T) {
 	if out, err := exec.CommandContext(t.Context(), "go", "build", "-o", parley, "./cmd/parley").CombinedOutput(); err != nil {
 		t.Fatalf("go build: %v\n%s", err, out)
 	}
-	editor := browser.Open(t, startPage(t, parley, "edit", "--no-open", example), 1280, 800, false)
+	// At this size, the window ends between two lines of text, and the line of day 3 passes between the labels.
+	editor := browser.Open(t, startPage(t, parley, "edit", "--no-open", example), 1320, 826, false)
 	editor.Await(`document.querySelector(".grip.of-end") !== null`)
 	// On day 3, London's node lacks the amendment.
 	const laterEvents = 6 // the restart, the catching up and four consents
@@ -44,6 +53,9 @@ func TestPicture(t *testing.T) {
 		browser.Eval[bool](editor, clickPrevious)
 	}
 	editor.Await(`document.body.innerText.includes("Day 3 · 00:00 · 6 of 12")`)
+	if crossed := browser.Eval[[]string](editor, crossedLabels); len(crossed) > 0 {
+		t.Errorf("lines cross the labels %q, so choose another width", crossed)
+	}
 	photograph(t, editor, "docs/images/timeline.png")
 
 	stage := browser.Open(t, startPage(t, parley, "stage", "--no-open")+stageMoment, 1280, 800, false)
@@ -55,7 +67,7 @@ func TestPicture(t *testing.T) {
 
 // negotiate opens the control page of a new cluster, and plays up to an amendment that is not sent yet.
 func negotiate(t *testing.T, parley string) *browser.Tab {
-	p := browser.Open(t, startPage(t, parley, "up", "north", "south", "isle", "--control"), 1280, 800, false)
+	p := browser.Open(t, startPage(t, parley, "up", "north", "south", "isle", "--control"), 1280, 790, false)
 	click := func(labels ...string) {
 		for _, label := range labels {
 			button := fmt.Sprintf(`[...document.querySelectorAll(".panel button:enabled")].find((b) => b.textContent === %q)`, label)
