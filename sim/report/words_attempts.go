@@ -253,16 +253,17 @@ func (w Words) sameArticles(v *terms.PlanView, a account.Answer) string {
 func (w Words) noChanceLines(s account.Stage) []string {
 	isLeftOut := func(a account.Answer) bool {
 		isNamed := a.Fault != nil && a.Attempt() == account.NoAttempt
-		return !a.BySilence() || a.NoChance == nil || isNamed || w.book.IsForParty()
+		return !a.BySilence() || account.NoChance(a) == nil || isNamed || w.book.IsForParty()
 	}
 	capitalOf := func(a account.Answer) string { return a.Capital }
 	return grouped(slices.DeleteFunc(slices.Clone(s.Answers), isLeftOut), capitalOf, func(a account.Answer, who []string) string {
 		lead := w.ListAll(who) + " had no chance to vote"
 		nodes := w.its(who) + " node" + only(len(who) > 1, "s")
+		hindrance := account.NoChance(a)
 		switch {
-		case len(a.NoChance.By) == 0: // as in a report that hides the nodes
+		case len(hindrance.By) == 0: // as in a report that hides the nodes
 			return lead + ", because of a fault."
-		case a.NoChance.Is == account.Unheard:
+		case hindrance.Is == account.Unheard:
 			return lead + ": " + nodes + " never heard about the vote."
 		case len(who) > 1:
 			return lead + ": " + nodes + " were down when the vote closed."

@@ -17,7 +17,7 @@ func (w Words) extensionLines(p *account.Plan) []string {
 	}
 	var order []string
 	alike := map[string][]account.Extension{}
-	for _, x := range p.Extensions {
+	for _, x := range account.Extensions(p) {
 		votes := w.extensionVotes(x)
 		if alike[votes] == nil {
 			order = append(order, votes)
@@ -48,11 +48,11 @@ func (w Words) extendedWithoutLines(p *account.Plan) []string {
 		return nil
 	}
 	self := func(capital string) string { return capital }
-	return grouped(p.ExtendedWithout(), self, func(capital string, who []string) string {
+	return grouped(account.ExtendedWithout(p), self, func(capital string, who []string) string {
 		lacksConsent := func(x account.Extension) bool {
 			return slices.Contains(x.Without, capital) && !slices.Contains(x.Silent, capital)
 		}
-		silence := only(!slices.ContainsFunc(p.Extensions, lacksConsent), "; "+w.its(who)+" silence counted as consent")
+		silence := only(!slices.ContainsFunc(account.Extensions(p), lacksConsent), "; "+w.its(who)+" silence counted as consent")
 		return w.ListAll(who) + " had a veto on the plan, but did not ask for " + extensionsWithout(p, capital) + silence + "."
 	})
 }
@@ -60,12 +60,12 @@ func (w Words) extendedWithoutLines(p *account.Plan) []string {
 // extensionsWithout says which extensions a veto holder did not ask for: "2 of the 3 extensions".
 func extensionsWithout(p *account.Plan, capital string) string {
 	n := 0
-	for _, x := range p.Extensions {
+	for _, x := range account.Extensions(p) {
 		if slices.Contains(x.Without, capital) {
 			n++
 		}
 	}
-	switch all := len(p.Extensions); {
+	switch all := len(account.Extensions(p)); {
 	case all == 1:
 		return "the extension"
 	case n == all:

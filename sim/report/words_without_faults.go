@@ -65,7 +65,7 @@ func (w Words) withoutFaults(p *account.Plan) string {
 		return "It is not known whether the fault changed the outcome."
 	case p.FailsEitherWay():
 		return w.eitherWay(p)
-	case p.HarmIsUnknown():
+	case account.HarmIsUnknown(p):
 	case p.Cause == account.Parties && x != nil && sameCourse(p.View.Agreement, x.Agreement):
 		return "Without " + w.theFailures() + ", the outcome would be the same."
 	}

@@ -353,7 +353,7 @@ func (c *Conference) faultLead(p *account.Plan) (all []report.Line) {
 
 // harmless says that the faults did not change the outcome, if a replay has shown that. Otherwise it returns "".
 func (c *Conference) harmless(p *account.Plan) string {
-	mayMatter := p.FailsOtherwise() || p.Cause == account.Fault || p.Cause == account.MaybeFault || p.HarmIsUnknown()
+	mayMatter := p.FailsOtherwise() || p.Cause == account.Fault || p.Cause == account.MaybeFault || account.HarmIsUnknown(p)
 	switch struck := c.words.Book().Struck(); {
 	case mayMatter || p.Faultless == nil:
 	case c.words.Jointly(struck) != "": // they can cancel out, so nothing is known of each

@@ -187,7 +187,7 @@ func (x *changeSearch) withoutFaults(told *account.Plan) string {
 		return ""
 	case told.FailsEitherWay() && was.Version == 0: // that there was no vote is the fault's doing
 		return report.Clean(x.atEnd.WithoutFaults(told))
-	case told.HarmIsUnknown():
+	case account.HarmIsUnknown(told):
 		return report.Clean(strings.Join(x.atEnd.Hindrances(told), " "))
 	}
 	text := "The faults did not change the outcome."

@@ -54,7 +54,7 @@ type Answer struct {
 	// These say more of a party without an answer.
 	HeldBack *terms.Move  // the statement by which it held back
 	Refused  *terms.Entry // its last answer, which the rules refused
-	NoChance *Hindrance   // its node was down when the vote closed, or never heard of the vote; Fault can be another one
+	noChance *Hindrance   // see NoChance
 	Withheld *sim.Played  // its step, which was meant for something that faults have kept from the record
 	Early    bool         // Refused came during an earlier stage
 	Late     bool         // Refused came after the stage had closed, and was not refused for its version
@@ -193,7 +193,7 @@ type Plan struct {
 
 	PassedOver []PassedOver // the veto holders without whom it was adopted, stage by stage; nil unless it is adopted
 
-	Extensions []Extension // of its agreement, in order
+	extensions []Extension // see Extensions
 
 	Obstacle *Obstacle // set if it is adopted, and cannot enter into force
 

@@ -140,12 +140,16 @@ func (b *Book) missedChances(p *Plan) (all []Hindrance) {
 	return all
 }
 
-// missedChance is [Answer.NoChance], but also covers a vote that is still open when the run ends without a quorum.
+// NoChance returns the hindrance of a capital whose node was down when the vote closed, or never heard of the vote.
+// Otherwise it returns nil. [Answer.Fault] can be another hindrance.
+func NoChance(a Answer) *Hindrance { return a.noChance }
+
+// missedChance is [NoChance], but also covers a vote that is still open when the run ends without a quorum.
 func (a Answer) missedChance() *Hindrance {
 	if h := a.Fault; h != nil && h.Is == NoQuorum {
 		return h
 	}
-	return a.NoChance
+	return a.noChance
 }
 
 // addMissedChances adds the hindrances that a plan does not list yet, as when it lists a lost answer to an earlier version.

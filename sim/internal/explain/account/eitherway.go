@@ -51,4 +51,4 @@ func (p *Plan) CanStillDiffer() bool { return p.View.Outcome == terms.Open && le
 
 // HarmIsUnknown reports whether faults cannot be called harmless, although the plan stands the same without them:
 // its vote can still differ, or it cannot start because of a plan that a fault may have decided.
-func (p *Plan) HarmIsUnknown() bool { return p.CanStillDiffer() || p.isObstacleDoubtful }
+func HarmIsUnknown(p *Plan) bool { return p.CanStillDiffer() || p.isObstacleDoubtful }

@@ -77,9 +77,12 @@ func (b *Book) holdersOf(v *terms.PlanView) []string {
 	return slices.DeleteFunc(capitals, func(id string) bool { return !slices.Contains(holders, id) })
 }
 
+// Extensions returns the extensions of the agreement of a plan, in order.
+func Extensions(p *Plan) []Extension { return p.extensions }
+
 // ExtendedWithout returns the veto holders that did not ask for one of the extensions of a plan.
-func (p *Plan) ExtendedWithout() (holders []string) {
-	for _, x := range p.Extensions {
+func ExtendedWithout(p *Plan) (holders []string) {
+	for _, x := range p.extensions {
 		for _, capital := range x.Without {
 			if !slices.Contains(holders, capital) {
 				holders = append(holders, capital)

@@ -25,7 +25,7 @@ type Failure struct {
 func (r *Run) Failures() []*Failure { return r.failures() }
 
 // KeepsDown reports whether a failure keeps the node of a capital down at an instant.
-func (f *Failure) KeepsDown(capital string, at terms.Instant) bool {
+func KeepsDown(f *Failure, capital string, at terms.Instant) bool {
 	return f.outage != nil && f.outage.Holds(outages.Node(capital), at)
 }
 

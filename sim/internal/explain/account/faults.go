@@ -167,7 +167,7 @@ func (b *Book) hinder(a *Answer, plan string, s *stage) {
 	a.Fault = b.machines.lostAnswer(a.Capital, plan, s, b.now)
 	hasSpoken := a.IsMove() || a.HeldBack != nil || a.Away != ""
 	if !hasSpoken {
-		a.NoChance = b.machines.noChance(a.Capital, plan, s, last)
+		a.noChance = b.machines.noChance(a.Capital, plan, s, last)
 	}
 	if a.Fault == nil && !hasSpoken {
 		a.Fault = b.machines.staleAnswer(a.Capital, plan, s, end)

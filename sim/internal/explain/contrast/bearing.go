@@ -10,7 +10,7 @@ import (
 
 // MayBeCause reports whether the moves of a row can have changed how the plan ends. A row can also show
 // a move on an unrelated plan, or one that came when both runs had settled the plan.
-func (c *Contrast) MayBeCause(r *Row) bool {
+func MayBeCause(c *Contrast, r *Row) bool {
 	isRelated := func(m *terms.Move) bool { return c.isRelated(m.Plan) }
 	return slices.ContainsFunc(r.Moves, isRelated) && !c.followsEnd(r)
 }

@@ -9,6 +9,10 @@ import (
 
 // This file finds the rows of the moves that package account gives as the cause of the other outcome.
 
+// Deciding returns the moves that "run" would give as the cause: see [account.DecidingBetween].
+// Only a contrast from [OfCauses] has them. The moves of one row can have different times.
+func Deciding(c *Contrast) []Row { return c.deciding }
+
 // decidingPairs returns the pairs of the deciding moves. It returns nil unless it finds every move.
 func (x *comparison) decidingPairs() (pairs []*pair) {
 	for _, h := range account.DecidingBetween(x.runs[Changed].Report, x.runs[Base].Report, x.plan) {
