@@ -275,13 +275,20 @@ func wrongChange(t *testing.T, before, after string, g object, step int) string 
 	case "remove":
 		step = -1
 	}
+	// The editor writes out what a short file implies if a change needs that. The other steps then keep only their meaning.
+	hasNewPlan := g["verb"] == "propose" && len(b.Plans) == len(a.Plans)+1
+	gains := func(key string) bool { return !strings.Contains(before, key) && strings.Contains(after, key) }
+	isRewritten := gains("\nplans:") || gains("\nformat:") || strings.Count(after, "repeat:") < strings.Count(before, "repeat:")
 	// others returns the lines of the steps but one. With a fault, one repair can change or go.
 	others := func(s *scenarios.Scenario, text string, own int) (lines, repairs []string) {
 		all := strings.Split(text, "\n")
 		for i, x := range s.Script {
 			line := strings.TrimSpace(all[x.Pos.Line-1])
-			if strings.HasPrefix(line, "script: [") { // all steps share this line
+			if sharesLine := strings.HasPrefix(line, "script: ["); sharesLine || isRewritten {
 				line = x.Text
+			}
+			if isRewritten && x.Fault != nil { // a random fault that is written out gets the time that it drew
+				_, line, _ = strings.Cut(line, ": ")
 			}
 			switch {
 			case i == own:
@@ -305,8 +312,12 @@ func wrongChange(t *testing.T, before, after string, g object, step int) string 
 	}
 	head, _, _ := strings.Cut(before, "\nscript:")
 	_, tail, _ := strings.Cut(before, "\nexpect:")
-	hasNewPlan := g["verb"] == "propose" && len(b.Plans) == len(a.Plans)+1
-	if !hasNewPlan && !strings.HasPrefix(after, head) || !strings.HasSuffix(after, tail) {
+	keepsTail := strings.HasSuffix(after, tail)
+	if isRewritten { // the plans and the format can follow the expectations
+		expectations, _, _ := strings.Cut(tail, "\nplans:")
+		keepsTail = strings.Contains(after, expectations)
+	}
+	if !hasNewPlan && !strings.HasPrefix(after, head) || !keepsTail {
 		return "something outside the script has changed"
 	}
 	return ""
