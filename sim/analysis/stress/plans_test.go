@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -77,6 +78,9 @@ func agendas() []agenda {
 	return all
 }
 
+// hasMajority matches the file of an agenda in which a majority consents to some plan.
+var hasMajority = regexp.MustCompile(`consent: p\d+, by: \[`)
+
 func TestTheSavingsChangeNoFindingAmongSeveralPlans(t *testing.T) {
 	t.Parallel()
 	for i, a := range agendas() {
@@ -87,11 +91,14 @@ func TestTheSavingsChangeNoFindingAmongSeveralPlans(t *testing.T) {
 			got := must(stress.Test(t.Context(), file, stress.Options{Seed: 1, Play: countingRaft(&saving), NoFiles: true}))
 			reference := stress.WithoutSavings(stress.Options{Seed: 1, Play: countingRaft(&plain)})
 			want := must(stress.Test(t.Context(), file, reference))
-			if len(want.Findings) == 0 {
-				t.Fatalf("there is nothing to find in\n%s", file)
-			}
 			if got, want := findingsAsJSON(got), findingsAsJSON(want); got != want {
 				t.Fatalf("with the savings:\n%s\nwithout them:\n%s\nin\n%s", got, want, file)
+			}
+			if len(want.Findings) == 0 {
+				if !hasMajority.Match(file) {
+					return // no fault can make these plans pass
+				}
+				t.Fatalf("there is nothing to find in\n%s", file)
 			}
 			if first := got.Findings[0]; first.Text != "" || want.Findings[0].Text == "" {
 				t.Errorf("%s must have a text unless NoFiles is set", first.Name)
