@@ -11,7 +11,7 @@ import (
 func TestNoCaseIsLost(t *testing.T) {
 	wasShort := testing.Short()
 	t.Cleanup(func() { _ = flag.Set("test.short", strconv.FormatBool(wasShort)) })
-	for name, share := range map[string]int{"short": 10, "ci": 10, "full": 1, "": 1} {
+	for name, share := range map[string]int{"short": 20, "ci": 10, "full": 1, "": 1} {
 		t.Setenv("PARLEY_DEPTH", name)
 		if err := flag.Set("test.short", strconv.FormatBool(name == "short")); err != nil {
 			t.Fatal(err)
