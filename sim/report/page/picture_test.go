@@ -91,7 +91,9 @@ func negotiate(t *testing.T, parley string) *browser.Tab {
 	click("Propose as Isle", "South", "Veto…", "monitors")
 	awaitNextSecond(p)
 	click("Veto as South", "North")
-	awaitNextSecond(p)
+	for range 3 { // so that the leader's label fits between the veto and the crash
+		awaitNextSecond(p)
+	}
 	click("Crash", "Isle", "Amend…")
 	fill("term monitors", "observers")
 	p.Await(`document.querySelector(".trouble").innerText === "North's node is down."`)
