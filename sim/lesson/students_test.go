@@ -1,3 +1,5 @@
+//go:build !short
+
 package lesson_test
 
 import (

@@ -47,6 +47,9 @@ func papers(t *testing.T, e *workbench.Engine, text string) map[string]string {
 // TestPaperNeverChanges does what the page offers, in a random order. A paper keeps its values, or
 // its title says that it is changed.
 func TestPaperNeverChanges(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: it plays many runs")
+	}
 	seeds, done := max(12, depth.Cases(uint64(80))), map[string]int{}
 	for seed := range seeds {
 		r, e := rand.New(rand.NewPCG(seed, 1)), newEngine()

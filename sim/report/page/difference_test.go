@@ -104,6 +104,9 @@ func variantOf(seed uint64) string {
 }
 
 func TestAComparisonNamesThePlansThatEndDifferently(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: it plays many runs")
+	}
 	for _, seed := range depth.Seeds[uint64](80, 15) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			a, b := play(t, "a.yaml", []byte(grown.Several(seed))), play(t, "b.yaml", []byte(variantOf(seed)))

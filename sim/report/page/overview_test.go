@@ -142,6 +142,9 @@ func overviewOfWhy(t *testing.T, run *Run) string {
 }
 
 func TestTheOverviewAgreesWithTheJSONReport(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: it plays many runs")
+	}
 	for _, seed := range depth.Seeds[uint64](60, 6, 15) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			run := play(t, "several.yaml", []byte(grown.Several(seed)))
