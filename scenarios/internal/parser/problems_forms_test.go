@@ -125,8 +125,12 @@ func TestAllStrayWeightsHaveOneMessage(t *testing.T) {
 	const weights = "weights: {votes: 3} under a, weights: {votes: 2} under b and weights: {votes: 1} under c"
 	const want = weights + " … " + procedure + " … so check d"
 	wrong, _ := errors.AsType[*model.Errors](err)
-	if wrong == nil || len(wrong.Problems) != 1 || !containsInOrder(wrong.Problems[0].Hint, want) {
-		t.Errorf("got %v", err)
+	if wrong == nil || len(wrong.Problems) != 1 {
+		t.Fatalf("want one problem, got %v", err)
+	}
+	hint := wrong.Problems[0].Hint
+	if !containsInOrder(hint, want) || !strings.HasSuffix(hint, "check d") { // an observer needs no weight
+		t.Errorf("got the hint %s", hint)
 	}
 	testutil.ParseAfterHints(t, "capitals: "+capitals+"\n"+procedure)
 }
@@ -154,6 +158,21 @@ func TestAGuessIsNotSeenWhereTheFileMeansSomethingElse(t *testing.T) {
 			}
 		}
 	}
-	anyIsAValue := strings.Replace(firstFile{policy: "red_lines: [{TERM: any}]"}.String(), "kept", "any", 1)
-	testutil.ParseAfterHints(t, anyIsAValue)
+}
+
+// A term, a value or a capital can have a name that would otherwise be a sign of a guess.
+func TestAValidFileIsNotTakenForAGuess(t *testing.T) {
+	const file = `format: 2
+capitals: {north: {}, south: {policy: {red_lines: [%s]}}, any: {}}
+terms: {line: {choice: [river, any]}, aid: {flag: true}, guards: {set: [any, south]}, north: {flag: true}, set: {choice: [line]}}
+plans: {truce: {terms: {line: river}}}
+script:
+  - {propose: truce, by: north}
+  - {consent: truce, if: %[1]s, by: any}
+`
+	for _, test := range []string{"{line: any}", "{aid: yes}", "{guards: any}", "{north: yes}", "{set: line}"} {
+		if _, err := parser.Parse("-", fmt.Appendf(nil, file, test)); err != nil {
+			t.Errorf("%s: %v", test, err)
+		}
+	}
 }
