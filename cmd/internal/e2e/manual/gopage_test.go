@@ -72,50 +72,43 @@ func readPackage(t *testing.T, folder string) (first string, runs bool) {
 	return strings.Join(strings.Fields(first), " "), runs
 }
 
-func TestTheProgramOnThePageForGoRuns(t *testing.T) {
+// runGoOnPage saves the first Go code after a text of the page in a file, and runs a go command on that file.
+func runGoOnPage(t *testing.T, after, name string, args ...string) (string, error) {
+	t.Helper()
 	if testing.Short() {
 		t.Skip("NOT RUN with -short: it links a program")
 	}
-	t.Parallel()
 	page, err := os.ReadFile(pageForGo)
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, program, _ := strings.Cut(string(page), "```go")
-	program, _, _ = strings.Cut(program, "```")
-	file := filepath.Join(t.TempDir(), "main.go")
-	if err := os.WriteFile(file, []byte(program), 0o600); err != nil {
+	_, rest, _ := strings.Cut(string(page), after)
+	_, code, found := strings.Cut(rest, "```go")
+	if !found {
+		t.Fatalf("the page has no Go code after %q", after)
+	}
+	code, _, _ = strings.Cut(code, "```")
+	file := filepath.Join(t.TempDir(), name)
+	if err := os.WriteFile(file, []byte(code), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.Command("go", "run", file)
+	cmd := exec.Command("go", append(args, file)...)
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0") // as in the Makefile, so that the packages are compiled already
-	if out, err := cmd.CombinedOutput(); err != nil || string(out) != "truce adopted\n" {
+	out, err := cmd.CombinedOutput()
+	return string(out), err
+}
+
+func TestTheProgramOnThePageForGoRuns(t *testing.T) {
+	t.Parallel()
+	if out, err := runGoOnPage(t, "", "main.go", "run"); err != nil || out != "truce adopted\n" {
 		t.Errorf("the program printed %q: %v", out, err)
 	}
 }
 
 func TestTheTableTestOnThePageForGoPasses(t *testing.T) {
-	if testing.Short() {
-		t.Skip("NOT RUN with -short: it links a program")
-	}
 	t.Parallel()
-	page, err := os.ReadFile(pageForGo)
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, section, _ := strings.Cut(string(page), "\n## A table test\n")
-	_, test, found := strings.Cut(section, "```go")
-	if !found {
-		t.Fatal("the page has no table test")
-	}
-	test, _, _ = strings.Cut(test, "```")
-	file := filepath.Join(t.TempDir(), "talks_test.go")
-	if err := os.WriteFile(file, []byte(test), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	cmd := exec.Command("go", "test", "-v", "-vet=off", file)
-	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), "--- PASS: TestTruce/") {
+	out, err := runGoOnPage(t, "\n## A table test\n", "talks_test.go", "test", "-v", "-vet=off")
+	if err != nil || !strings.Contains(out, "--- PASS: TestTruce/") {
 		t.Errorf("no row passed, or one failed: %v\n%s", err, out)
 	}
 }
