@@ -9,7 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/parley-sim/parley/node/peers"
+	"github.com/parley-sim/parley/node/internal/peers"
 )
 
 // delayedLog is a log on a disk that takes 10 ms for a commit, and makes one at a time.

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/node/textfile"
 )
 
 // The time of the conference is the latest time that the clocks of a majority of the voters have

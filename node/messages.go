@@ -9,8 +9,8 @@ import (
 
 	"github.com/parley-sim/parley/node/internal/fault"
 	"github.com/parley-sim/parley/node/storage"
+	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/node/textfile"
 )
 
 // Links carries all messages between capitals except Raft's own.

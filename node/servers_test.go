@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/parley-sim/parley/node/peers"
+	"github.com/parley-sim/parley/node/internal/peers"
 )
 
 // TestAddressesAreReused changes the addresses of machines without a vote, which need not run.

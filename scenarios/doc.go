@@ -1,7 +1,7 @@
 // Package scenarios holds the built-in scenarios, and reads scenario files. schema.json describes
 // the files. [Parse] turns a file into a [Scenario], which package sim plays.
 //
-// Most programs need only this package: it has an alias for each type of the packages below it, which do the work.
+// Most programs need only this package. The packages below it do the work.
 // Each imports only those before it in this list:
 //   - [model]: the types of a checked scenario; begin here
 //   - internal/syntax: the tree of a YAML file, its words and numbers, and the problems found in it

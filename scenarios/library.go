@@ -17,7 +17,7 @@ import (
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 )
 
-//go:embed *.yaml ceasefires/*.yaml raft/*.yaml class/* examples/march-truce.yaml
+//go:embed talks/*.yaml votes/*.yaml ceasefires/*.yaml raft/*.yaml class/* examples/march-truce.yaml
 var library embed.FS
 
 //go:embed schema.json
@@ -28,7 +28,9 @@ func Schema() []byte { return slices.Clone(schema) }
 
 // Library lists the ids of the scenarios in the library, sorted, without [Ceasefires],
 // [ForClass], those about Raft and the first example, march-truce.
-func Library() []string { return idsIn(".") }
+func Library() []string {
+	return slices.Sorted(slices.Values(slices.Concat(idsIn(talks), idsIn(votes))))
+}
 
 // All lists the ids of all scenarios in the library.
 func All() []string {
@@ -51,14 +53,10 @@ type Shelf struct {
 
 // Shelves groups the scenarios of [All] for lists, so that nobody takes a hypothesis for history.
 func Shelves() []Shelf {
-	votes := []string{ // invented matters
-		"eu-council-vote", "lost-veto", "security-council-vote", "six-in-the-valley", "stale-minority", "three-rounds",
-	}
-	talks := slices.DeleteFunc(Library(), func(id string) bool { return slices.Contains(votes, id) })
 	return []Shelf{
 		{"signed", "Signed: real agreements, and what followed", Ceasefires()},
-		{"hypothetical", "Hypothetical: real talks, with assumed moves", append(idsIn(examples), talks...)},
-		{"invented", "Invented: made-up votes and parties", append(votes, ForClass()...)},
+		{"hypothetical", "Hypothetical: real talks, with assumed moves", append(idsIn(examples), idsIn(talks)...)},
+		{"invented", "Invented: made-up votes and parties", append(idsIn(votes), ForClass()...)},
 		{"raft", "Raft: made-up talks that test logs and elections", idsIn(aboutRaft)},
 	}
 }
@@ -70,13 +68,17 @@ func Notes(id string) string {
 	return string(notes)
 }
 
-// The folders of [Ceasefires], [ForClass], the scenarios about Raft and the first example.
+// The folders of the built-in scenarios.
 const (
+	talks      = "talks"
+	votes      = "votes"
 	ceasefires = "ceasefires"
 	forClass   = "class"
 	aboutRaft  = "raft"
 	examples   = "examples"
 )
+
+var folders = []string{talks, votes, ceasefires, forClass, aboutRaft, examples}
 
 // idsIn lists the ids of the scenarios in a folder of the library, sorted.
 func idsIn(folder string) []string {
@@ -92,7 +94,7 @@ func idsIn(folder string) []string {
 
 // Open returns the name and the text of a scenario file, for [parser.Parse]. If there is no file with the
 // given name, Open looks for a scenario of the library, such as "one-month-truce" or
-// "scenarios/one-month-truce.yaml". If there is neither, the error suggests a similar name, or says
+// "scenarios/talks/one-month-truce.yaml". If there is neither, the error suggests a similar name, or says
 // how to list the library.
 func Open(name string) (file string, src []byte, err error) {
 	src, err = readFile(name)
@@ -101,9 +103,9 @@ func Open(name string) (file string, src []byte, err error) {
 	}
 	id := strings.TrimSuffix(filepath.ToSlash(name), ".yaml")
 	id = strings.TrimPrefix(path.Clean(id), "scenarios/")
-	id = strings.TrimPrefix(strings.TrimPrefix(id, ceasefires+"/"), forClass+"/")
-	id = strings.TrimPrefix(id, examples+"/")
-	id = strings.TrimPrefix(id, aboutRaft+"/")
+	if folder, rest, ok := strings.Cut(id, "/"); ok && slices.Contains(folders, folder) {
+		id = rest
+	}
 	if b := BuiltIn(id); b != nil {
 		return id + ".yaml", b, nil
 	}
@@ -119,7 +121,7 @@ func Open(name string) (file string, src []byte, err error) {
 
 // BuiltIn returns the text of the built-in scenario with an id, or nil if there is none. Unlike [Open], it reads no file.
 func BuiltIn(id string) []byte {
-	for _, folder := range []string{".", ceasefires, forClass, aboutRaft, examples} {
+	for _, folder := range folders {
 		if text, err := library.ReadFile(path.Join(folder, id+".yaml")); err == nil {
 			return text
 		}

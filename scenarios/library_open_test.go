@@ -10,6 +10,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/internal/parser"
 	"github.com/parley-sim/parley/scenarios/internal/testutil"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 func TestOpen(t *testing.T) {
@@ -65,7 +66,7 @@ func TestOpen(t *testing.T) {
 
 func TestParseSaysWhereANilTextComesFrom(t *testing.T) {
 	_, err := scenarios.Parse("t.yaml", scenarios.BuiltIn("march-truse"))
-	if _, ok := errors.AsType[*scenarios.Errors](err); !ok || !strings.Contains(err.Error(), "scenarios.BuiltIn") {
+	if _, ok := errors.AsType[*model.Errors](err); !ok || !strings.Contains(err.Error(), "scenarios.BuiltIn") {
 		t.Errorf("got %v, want problems that name scenarios.BuiltIn", err)
 	}
 	if _, err := scenarios.Parse("t.yaml", []byte{}); err == nil || strings.Contains(err.Error(), "BuiltIn") {

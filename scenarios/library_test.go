@@ -8,10 +8,11 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // openScenario returns a scenario of the library, and the text of its file.
-func openScenario(t *testing.T, id string) (*scenarios.Scenario, string) {
+func openScenario(t *testing.T, id string) (*model.Scenario, string) {
 	t.Helper()
 	file, src, err := scenarios.Open(id)
 	if err != nil {
@@ -103,8 +104,8 @@ func TestLibraryExpectations(t *testing.T) {
 	for _, id := range scenarios.All() {
 		s, _ := openScenario(t, id)
 		hasResult := map[string]bool{}
-		var note func(all []scenarios.Expectation)
-		note = func(all []scenarios.Expectation) {
+		var note func(all []model.Expectation)
+		note = func(all []model.Expectation) {
 			for _, e := range all {
 				if e.At != nil {
 					continue

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/internal/parser"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // Words reads values and moves that are written as in a scenario file, but come from elsewhere,
@@ -10,7 +11,7 @@ import (
 // it. The type Words of package report does the opposite: it writes values for people.
 type Words struct {
 	// Doubt, if it is not nil, gets a warning of one line if a text may be read otherwise than it
-	// was meant: see [Problem.Misread].
+	// was meant: see [model.Problem.Misread].
 	Doubt func(warning string)
 
 	// File, if it is not nil, returns the text of the scenario. If that declares no terms, a term can be
@@ -23,7 +24,7 @@ type Words struct {
 // NewWords returns Words for a negotiation with this charter and these plans. The parameter
 // "reports" has the texts of earlier reports of violations: a capital that confirms a report gives
 // the text of this report.
-func NewWords(charter *terms.Charter, plans []Plan, reports ...string) *Words {
+func NewWords(charter *terms.Charter, plans []model.Plan, reports ...string) *Words {
 	return &Words{known: *parser.NewWords(charter, plans, reports...)}
 }
 
@@ -58,7 +59,7 @@ func (w *Words) Move(source, capital, text string) (m terms.Move, err error) {
 
 // Fault reads a fault. The text is like a step of a script, but does not say when: "{crash: kyiv}".
 // Doubt gets each warning, such as that a partition leaves out a capital.
-func (w *Words) Fault(kind FaultKind, text string) (f *Fault, err error) {
+func (w *Words) Fault(kind model.FaultKind, text string) (f *model.Fault, err error) {
 	return w.reader().Fault(kind, text)
 }
 

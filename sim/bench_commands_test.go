@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/testing/grown"
+	"github.com/parley-sim/parley/sim/simtest/grown"
 )
 
 // command is one call of parley with a scenario.

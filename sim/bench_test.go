@@ -8,12 +8,13 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
 // monthScenario returns a scenario of 30 days with n capitals. Among its 30 steps are a crash and a
 // cut line.
-func monthScenario(tb testing.TB, n int) *scenarios.Scenario {
+func monthScenario(tb testing.TB, n int) *model.Scenario {
 	tb.Helper()
 	var b strings.Builder
 	fmt.Fprintf(&b, "scenario: bench\ntitle: A month among %d capitals\nstart: 2025-03-02T15:00:00Z\nhorizon: 30d\ncapitals:\n", n)

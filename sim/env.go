@@ -7,15 +7,15 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/core/hold"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/internal/hold"
 )
 
 // env is what every part of a run may read: the input, the clocks, and what is committed so far. Each
 // part embeds a pointer to it. It decides nothing, and knows none of the parts.
 type env struct {
 	// These are set before the run begins. Only Pause.Add replaces the scenario later.
-	scenario *scenarios.Scenario
+	scenario *model.Scenario
 	options  Options
 	seed     int64
 	brief    bool            // see CompileBrief

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // This file judges "recorded" and "refused".
@@ -22,11 +22,11 @@ type moveCounter struct {
 
 // counted is a claim about the record, or about the copy of a node.
 type counted struct {
-	claim *scenarios.Expectation
+	claim *model.Expectation
 	node  *capital
 }
 
-func (r judge) counterFor(e *scenarios.Expectation) *moveCounter {
+func (r judge) counterFor(e *model.Expectation) *moveCounter {
 	key := counted{e, r.node}
 	c := r.counters[key]
 	if c != nil && c.applied <= r.state.Sequence() { // a node that restarts applies its log anew
@@ -43,7 +43,7 @@ func (r judge) counterFor(e *scenarios.Expectation) *moveCounter {
 }
 
 // compareMoves reports whether each capital of e.By has made enough such moves. Without e.By, those of all count together.
-func (r judge) compareMoves(e *scenarios.Expectation, facts *FindingFacts) (bool, string) {
+func (r judge) compareMoves(e *model.Expectation, facts *FindingFacts) (bool, string) {
 	c := r.counterFor(e)
 	var inTime []*Item
 	for c.applied = r.state.Sequence(); c.read < len(r.report.Timeline); c.read++ {
@@ -77,7 +77,7 @@ func (r judge) compareMoves(e *scenarios.Expectation, facts *FindingFacts) (bool
 	return held, r.lineOfMoves(e, inTime, len(facts.Moves) > len(inTime))
 }
 
-func (r judge) fits(e *scenarios.Expectation, m *Played) bool {
+func (r judge) fits(e *model.Expectation, m *Played) bool {
 	hasResult := m.Verb == e.Recorded && m.Outcome == string(node.Recorded) ||
 		m.Verb == e.Refused && m.Outcome == string(node.Refused)
 	if !hasResult || r.node != nil && m.Index == 0 { // no node holds a move that was refused without an entry
@@ -94,7 +94,7 @@ func (r judge) lastIndex() uint64 {
 	return 0
 }
 
-func (r judge) lineOfMoves(e *scenarios.Expectation, moves []*Item, hasLater bool) string {
+func (r judge) lineOfMoves(e *model.Expectation, moves []*Item, hasLater bool) string {
 	verb, did, within := e.Recorded, node.Recorded, ""
 	if e.Refused != "" {
 		verb, did = e.Refused, node.Refused

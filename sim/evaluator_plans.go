@@ -8,16 +8,17 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/core/bargain"
-	"github.com/parley-sim/parley/sim/internal/core/veto"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/internal/veto"
 	"github.com/parley-sim/parley/sim/policy"
+	"github.com/parley-sim/parley/sim/policy/bargain"
 )
 
 // This file judges what a condition says about a plan, its agreement, or pledges.
 
 // comparePlan compares a plan with everything that an expectation says about the plan. It returns
 // whether all of this is true, and a text with the present state of the plan.
-func (r judge) comparePlan(e *scenarios.Expectation, facts *FindingFacts) (bool, string) {
+func (r judge) comparePlan(e *model.Expectation, facts *FindingFacts) (bool, string) {
 	p := r.state.Outline(e.Plan)
 	if p == nil {
 		facts.Plan = &terms.PlanView{ID: e.Plan}
@@ -91,7 +92,7 @@ func (r judge) comparePlan(e *scenarios.Expectation, facts *FindingFacts) (bool,
 
 // hasOutcome reports whether a plan has the outcome that a claim names. An expectation takes a plan that a veto
 // got rejected as vetoed, like the report. Under "when", that would change the records of existing files.
-func (r judge) hasOutcome(e *scenarios.Expectation, p *terms.PlanView) bool {
+func (r judge) hasOutcome(e *model.Expectation, p *terms.PlanView) bool {
 	if e.Allows(p.Outcome) {
 		return true
 	}
@@ -100,7 +101,7 @@ func (r judge) hasOutcome(e *scenarios.Expectation, p *terms.PlanView) bool {
 
 // compareText compares the latest text of a plan with what an expectation says about its content. It
 // calls note for each part.
-func (r judge) compareText(e *scenarios.Expectation, p *terms.PlanView, facts *FindingFacts, note func(ok bool, format string, args ...any)) {
+func (r judge) compareText(e *model.Expectation, p *terms.PlanView, facts *FindingFacts, note func(ok bool, format string, args ...any)) {
 	for _, t := range e.Terms {
 		if v := bargain.ValueIn(p.Terms, t.Term); v.Kind == "" {
 			note(t.Holds(p.Terms), "%s is not set", t.Term)
@@ -138,7 +139,7 @@ func (r judge) compareText(e *scenarios.Expectation, p *terms.PlanView, facts *F
 // compareCondition checks an expectation about consents, a term, pledges, a step of an agreement, who is
 // bound, or violations. It returns whether the expectation is met, and a text with the
 // present state.
-func (r judge) compareCondition(e *scenarios.Expectation, facts *FindingFacts) (bool, string) {
+func (r judge) compareCondition(e *model.Expectation, facts *FindingFacts) (bool, string) {
 	c, held := e.Condition, r.state.Holds(*e.Condition)
 	if r.brief && e.Within == nil {
 		return held, ""

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/core/hold"
+	"github.com/parley-sim/parley/sim/internal/hold"
 )
 
 // Unless answers wait, a move can come before what it answers. A fault can also make it too late, or prevent

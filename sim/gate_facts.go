@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/core/hold"
+	"github.com/parley-sim/parley/sim/internal/hold"
 )
 
 // This file gathers the facts from which [hold.Decide] tells whether a step waits.

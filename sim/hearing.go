@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/core/instant"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // Unheard says that scenario time passed in which a capital's machine did not know of a vote.
@@ -58,7 +58,7 @@ func (h *hearing) noteUnheard(until terms.Instant) {
 		return x.Heard
 	})
 	for i := range h.waiting {
-		h.waiting[i].Until = instant.Set(until)
+		h.waiting[i].Until = model.NonZero(until)
 	}
 }
 

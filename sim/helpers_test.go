@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -17,7 +18,7 @@ type drawnFile struct {
 }
 
 // drawFile returns a scenario of 3 to 15 capitals, with random moves and faults of every kind.
-func drawFile(tb testing.TB, seed int) (*scenarios.Scenario, string) {
+func drawFile(tb testing.TB, seed int) (*model.Scenario, string) {
 	tb.Helper()
 	d := drawnFile{Rand: rand.New(rand.NewPCG(uint64(seed), 0))}
 	for i := range []int{3, 3, 3, 4, 5, 5, 5, 7, 9, 15}[d.IntN(10)] {
@@ -166,7 +167,7 @@ func playText(t *testing.T, text string) *sim.Report {
 	return r
 }
 
-func parseText(tb testing.TB, text string) *scenarios.Scenario {
+func parseText(tb testing.TB, text string) *model.Scenario {
 	tb.Helper()
 	s, err := scenarios.Parse("talks.yaml", []byte(text))
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -115,7 +116,7 @@ func TestRestartRepairsTheNodesThatAreDown(t *testing.T) {
 		script := fmt.Sprintf("script: [{at: 1h, crash: %s}, {at: 2h, restart: %s}]\n", x.crash, x.restart)
 		got := ""
 		for _, it := range playText(t, "capitals: [london, paris, kyiv, washington, moscow]\n"+script).Timeline {
-			if it.Kind == sim.ItemFault && it.Fault.Kind == scenarios.FaultRestart {
+			if it.Kind == sim.ItemFault && it.Fault.Kind == model.FaultRestart {
 				got += fmt.Sprint(it.Fault.Capitals, it.Failed)
 			}
 		}

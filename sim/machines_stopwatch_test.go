@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // endless stands for the length of a failover or commit that waited for a repair, or never ended.
@@ -119,15 +119,15 @@ func TestALimitHoldsExactlyIfEachFailoverOrCommitIsFaster(t *testing.T) {
 			t.Fatalf("%v\n%s", err, text)
 		}
 		want := map[string][]time.Duration{
-			scenarios.Failover: failoversIn(events, strings.Split("abcde", "")),
-			scenarios.Commit:   commitsIn(events, plain),
+			model.Failover: failoversIn(events, strings.Split("abcde", "")),
+			model.Commit:   commitsIn(events, plain),
 		}
 		var holds []bool
 		limit := func(of string, under time.Duration, shouldHold bool) {
-			claim := &scenarios.RaftClaim{Slowest: of, Under: under}
-			s.Expect, holds = append(s.Expect, scenarios.Expectation{Text: claim.String(), Raft: claim}), append(holds, shouldHold)
+			claim := &model.RaftClaim{Slowest: of, Under: under}
+			s.Expect, holds = append(s.Expect, model.Expectation{Text: claim.String(), Raft: claim}), append(holds, shouldHold)
 		}
-		for _, of := range scenarios.Timed() {
+		for _, of := range model.Timed() {
 			switch {
 			case want[of] == nil:
 				seen["no "+of]++
@@ -148,7 +148,7 @@ func TestALimitHoldsExactlyIfEachFailoverOrCommitIsFaster(t *testing.T) {
 		if r.RecordHash != plain.RecordHash || r.TraceHash != plain.TraceHash {
 			t.Fatalf("the limits have changed the run\n%s", text)
 		}
-		for of, got := range map[string][]sim.Timing{scenarios.Failover: r.Failovers, scenarios.Commit: r.Commits} {
+		for of, got := range map[string][]sim.Timing{model.Failover: r.Failovers, model.Commit: r.Commits} {
 			if !slices.Equal(lengthsOf(got), want[of]) {
 				t.Errorf("each %s: got %v, want %v\n%s", of, lengthsOf(got), want[of], text)
 			}
@@ -160,7 +160,7 @@ func TestALimitHoldsExactlyIfEachFailoverOrCommitIsFaster(t *testing.T) {
 		}
 	}
 	for _, kind := range []string{"no ", "endless ", "prompt "} {
-		for _, of := range scenarios.Timed() {
+		for _, of := range model.Timed() {
 			if seen[kind+of] < depth.Floor(15) {
 				t.Errorf("only %d runs with %s", seen[kind+of], kind+of)
 			}

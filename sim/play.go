@@ -7,11 +7,11 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/agent"
 	"github.com/parley-sim/parley/sim/bubble"
-	"github.com/parley-sim/parley/sim/internal/core/peek"
 	"github.com/parley-sim/parley/sim/network"
+	"github.com/parley-sim/parley/sim/observe/peek"
 )
 
 // Backend is where the capitals' machines run.
@@ -78,7 +78,7 @@ func runInTurn(ctx context.Context, o bubble.Options, f func()) error {
 // a cluster is left when it returns. If Play returns an error, the outcome is unknown.
 //
 // Get the scenario from [scenarios.Parse]. Play returns an error for one that lacks what a run needs.
-func Play(ctx context.Context, s *scenarios.Scenario, o Options) (*Report, error) {
+func Play(ctx context.Context, s *model.Scenario, o Options) (*Report, error) {
 	if err := checkComplete(s, o.On); err != nil {
 		return nil, fmt.Errorf("the scenario is incomplete: %w; use scenarios.Parse to get a complete one", err)
 	}
@@ -146,7 +146,7 @@ func Play(ctx context.Context, s *scenarios.Scenario, o Options) (*Report, error
 
 // maxDelay returns the longest delay that the script of a scenario gives to messages. Messages can
 // still be on their way for this long after the end of the run.
-func maxDelay(s *scenarios.Scenario) (by time.Duration) {
+func maxDelay(s *model.Scenario) (by time.Duration) {
 	for i := range s.Script {
 		if f := s.Script[i].Fault; f != nil {
 			by = max(by, f.By)

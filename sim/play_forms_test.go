@@ -10,8 +10,9 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // twoForms writes one random scenario in the short and in the long form.
@@ -183,15 +184,15 @@ func TestAnEditMeansTheSameInBothForms(t *testing.T) {
 			{"terms " + term + " title", "Another"},
 		}
 		x := edits[w.IntN(len(edits))]
-		edit := scenarios.Edit{Path: strings.Fields(x[0]), Alone: true}
+		change := edit.Edit{Path: strings.Fields(x[0]), Alone: true}
 		if x[1] != "" {
-			edit.Values = []string{x[1]}
+			change.Values = []string{x[1]}
 		}
 		var texts [2]string
 		var meant [2][]any
 		for i, form := range []string{w.short.String(), w.long.String()} {
 			var err error
-			if texts[i], err = scenarios.Locate("-", []byte(form)).Edited(edit); err != nil {
+			if texts[i], err = edit.Locate("-", []byte(form)).Edited(change); err != nil {
 				t.Fatalf("seed %d, %q: %v\n%s", seed, x, err, form)
 			}
 			r := playForm(t, texts[i])
@@ -206,7 +207,7 @@ func TestAnEditMeansTheSameInBothForms(t *testing.T) {
 		grown := slices.ContainsFunc([]string{"\nterms:", "procedures:", "stages:"}, func(key string) bool {
 			return strings.Contains(texts[0], key) && !strings.Contains(w.short.String(), key)
 		})
-		if grown != (edit.Path[0] == "terms") {
+		if grown != (change.Path[0] == "terms") {
 			t.Fatalf("seed %d, %q: the file has grown: %v\n%s", seed, x, grown, texts[0])
 		}
 	}

@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // checkComplete says what a run would miss in a scenario that a program has filled in itself.
 // It asks for much less than the parser does, so that every scenario that can be played is played.
-func checkComplete(s *scenarios.Scenario, on Backend) error {
+func checkComplete(s *model.Scenario, on Backend) error {
 	if s == nil {
 		return errors.New("it is nil")
 	}
@@ -31,7 +31,7 @@ func checkComplete(s *scenarios.Scenario, on Backend) error {
 	return nil
 }
 
-func checkStep(s *scenarios.Scenario, step *scenarios.Step, on Backend) error {
+func checkStep(s *model.Scenario, step *model.Step, on Backend) error {
 	switch {
 	case step.At == nil && step.When == nil:
 		return errors.New("has neither At nor When")
@@ -53,10 +53,10 @@ func checkStep(s *scenarios.Scenario, step *scenarios.Step, on Backend) error {
 }
 
 // capitalsIn returns the ids that a fault names, without the word that stands for the leader.
-func capitalsIn(f *scenarios.Fault) []string {
+func capitalsIn(f *model.Fault) []string {
 	ids := slices.Concat(f.Capitals, slices.Concat(f.Sides...))
 	for _, l := range f.Links {
 		ids = append(ids, l.From, l.To)
 	}
-	return slices.DeleteFunc(ids, func(id string) bool { return id == scenarios.Leader })
+	return slices.DeleteFunc(ids, func(id string) bool { return id == model.Leader })
 }

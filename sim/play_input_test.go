@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -28,7 +28,7 @@ expect: [{plan: truce, outcome: adopted}]
 `
 
 // playOrRefuse plays a scenario, and reports whether it was refused. A refusal must be one line that names Parse.
-func playOrRefuse(t *testing.T, what string, s *scenarios.Scenario, on sim.Backend) (isRefused bool) {
+func playOrRefuse(t *testing.T, what string, s *model.Scenario, on sim.Backend) (isRefused bool) {
 	t.Helper()
 	defer func() {
 		if reason := recover(); reason != nil {
@@ -43,19 +43,19 @@ func playOrRefuse(t *testing.T, what string, s *scenarios.Scenario, on sim.Backe
 }
 
 func TestAScenarioWithoutAnyOneFieldIsPlayedOrRefused(t *testing.T) {
-	parts := map[string]func(*scenarios.Scenario) any{
-		"Scenario":    func(s *scenarios.Scenario) any { return s },
-		"Charter":     func(s *scenarios.Scenario) any { return &s.Charter },
-		"Capital":     func(s *scenarios.Scenario) any { return &s.Charter.Capitals[0] },
-		"Party":       func(s *scenarios.Scenario) any { return &s.Parties[2] },
-		"Plan":        func(s *scenarios.Scenario) any { return &s.Plans[0] },
-		"Step":        func(s *scenarios.Scenario) any { return &s.Script[0] },
-		"Move":        func(s *scenarios.Scenario) any { return s.Script[0].Move },
-		"FaultStep":   func(s *scenarios.Scenario) any { return &s.Script[1] },
-		"Crash":       func(s *scenarios.Scenario) any { return s.Script[1].Fault },
-		"Cut":         func(s *scenarios.Scenario) any { return s.Script[2].Fault },
-		"Link":        func(s *scenarios.Scenario) any { return &s.Script[2].Fault.Links[0] },
-		"Expectation": func(s *scenarios.Scenario) any { return &s.Expect[0] },
+	parts := map[string]func(*model.Scenario) any{
+		"Scenario":    func(s *model.Scenario) any { return s },
+		"Charter":     func(s *model.Scenario) any { return &s.Charter },
+		"Capital":     func(s *model.Scenario) any { return &s.Charter.Capitals[0] },
+		"Party":       func(s *model.Scenario) any { return &s.Parties[2] },
+		"Plan":        func(s *model.Scenario) any { return &s.Plans[0] },
+		"Step":        func(s *model.Scenario) any { return &s.Script[0] },
+		"Move":        func(s *model.Scenario) any { return s.Script[0].Move },
+		"FaultStep":   func(s *model.Scenario) any { return &s.Script[1] },
+		"Crash":       func(s *model.Scenario) any { return s.Script[1].Fault },
+		"Cut":         func(s *model.Scenario) any { return s.Script[2].Fault },
+		"Link":        func(s *model.Scenario) any { return &s.Script[2].Fault.Links[0] },
+		"Expectation": func(s *model.Scenario) any { return &s.Expect[0] },
 	}
 	for name, part := range parts {
 		whole := reflect.ValueOf(part(parseText(t, completeTalks))).Elem()
@@ -76,7 +76,7 @@ func TestAScenarioWithoutAnyOneFieldIsPlayedOrRefused(t *testing.T) {
 func TestAnIncompleteScenarioIsRefused(t *testing.T) {
 	stranger := parseText(t, completeTalks)
 	stranger.Script[0].By = []string{"z"}
-	all := map[string]*scenarios.Scenario{
+	all := map[string]*model.Scenario{
 		"nil":              nil,
 		"empty":            {},
 		"only a charter":   {Charter: stranger.Charter},
@@ -94,12 +94,12 @@ func TestAnIncompleteScenarioIsRefused(t *testing.T) {
 func TestALiteralWithWhatARunNeedsIsPlayed(t *testing.T) {
 	parsed := parseText(t, completeTalks)
 	for _, on := range []sim.Backend{sim.Direct, sim.Virtual} {
-		s := &scenarios.Scenario{Start: parsed.Start, Horizon: 5 * terms.Day, Charter: parsed.Charter,
-			Parties: make([]scenarios.Party, 3), Plans: parsed.Plans,
-			Script: []scenarios.Step{
-				{At: &scenarios.Span{}, Move: &terms.Move{Verb: terms.VerbPropose, Plan: "truce"}, By: []string{"a"}},
-				{At: &scenarios.Span{}, Move: &terms.Move{Verb: terms.VerbConsent, Plan: "truce"}, By: []string{"b"}},
-				{At: &scenarios.Span{Min: 9 * terms.Day, Max: 9 * terms.Day}, Move: &terms.Move{}, By: []string{"z"}}, // never played
+		s := &model.Scenario{Start: parsed.Start, Horizon: 5 * terms.Day, Charter: parsed.Charter,
+			Parties: make([]model.Party, 3), Plans: parsed.Plans,
+			Script: []model.Step{
+				{At: &model.Span{}, Move: &terms.Move{Verb: terms.VerbPropose, Plan: "truce"}, By: []string{"a"}},
+				{At: &model.Span{}, Move: &terms.Move{Verb: terms.VerbConsent, Plan: "truce"}, By: []string{"b"}},
+				{At: &model.Span{Min: 9 * terms.Day, Max: 9 * terms.Day}, Move: &terms.Move{}, By: []string{"z"}}, // never played
 			}}
 		if got := play(t, s, sim.Options{On: on}).Plans[0].Outcome; got != terms.Adopted {
 			t.Errorf("on %s: the plan is %s, want adopted", on, got)

@@ -9,14 +9,15 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/hashicorp/go-metrics"
+	metrics "github.com/hashicorp/go-metrics"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/bubble"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
-	"github.com/parley-sim/parley/sim/internal/testing/golden"
 	"github.com/parley-sim/parley/sim/network"
+	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/simtest/golden"
 )
 
 func init() { bubble.EnableSeed() } // as the command does
@@ -28,7 +29,7 @@ const tracesFile = "testdata/traces.txt"
 
 // traceLine plays a scenario, and returns its seed, the hashes of its messages and its record, and
 // its leaders.
-func traceLine(t *testing.T, s *scenarios.Scenario, o sim.Options) (line string, messages uint64) {
+func traceLine(t *testing.T, s *model.Scenario, o sim.Options) (line string, messages uint64) {
 	t.Helper()
 	r, err := sim.Play(context.Background(), s, o)
 	if err != nil {
@@ -139,7 +140,7 @@ func TestEqualRequestsEndInOneOrder(t *testing.T) {
 	wantOneTrace(t, s, 25)
 }
 
-func wantOneTrace(t *testing.T, s *scenarios.Scenario, replays int) {
+func wantOneTrace(t *testing.T, s *model.Scenario, replays int) {
 	first, _ := traceLine(t, s, sim.Options{})
 	for range replays {
 		if again, _ := traceLine(t, s, sim.Options{}); again != first {

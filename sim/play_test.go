@@ -11,12 +11,13 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/check"
 )
 
 // readScenario parses the file of a scenario.
-func readScenario(t testing.TB, file string) *scenarios.Scenario {
+func readScenario(t testing.TB, file string) *model.Scenario {
 	t.Helper()
 	src, err := os.ReadFile(file)
 	if err != nil {
@@ -30,7 +31,7 @@ func readScenario(t testing.TB, file string) *scenarios.Scenario {
 }
 
 // play plays a scenario. It fails the test if a check finds a fault or compares nothing.
-func play(t *testing.T, s *scenarios.Scenario, o sim.Options) *sim.Report {
+func play(t *testing.T, s *model.Scenario, o sim.Options) *sim.Report {
 	t.Helper()
 	r, err := sim.Play(context.Background(), s, o)
 	if err != nil {
@@ -92,7 +93,7 @@ func TestCeasefires(t *testing.T) {
 }
 
 // parseScript parses a script for the capitals a to e. Three consents adopt the plan.
-func parseScript(t *testing.T, script string) *scenarios.Scenario {
+func parseScript(t *testing.T, script string) *model.Scenario {
 	t.Helper()
 	src := `scenario: inline
 start: 2025-03-02T15:00:00Z
@@ -321,7 +322,7 @@ func TestScriptOverridesPolicy(t *testing.T) {
 	s := parseScript(t, "script:\n  - {at: 1h, propose: deal, by: a}\n  - {at: 2h, object: deal, by: b}\n")
 	for i := range s.Parties {
 		if s.Parties[i].Capital == "b" {
-			s.Parties[i].Policy = &scenarios.Policy{RepliesIn: scenarios.Span{Min: 5 * terms.Hour, Max: 5 * terms.Hour}}
+			s.Parties[i].Policy = &model.Policy{RepliesIn: model.Span{Min: 5 * terms.Hour, Max: 5 * terms.Hour}}
 		}
 	}
 	r := play(t, s, sim.Options{})
@@ -367,7 +368,7 @@ expect:
   - {refused: consent, by: e, plan: deal}
   - {plan: deal, version: 2}
 `)
-	s.Parties[4].Policy = &scenarios.Policy{RepliesIn: scenarios.Span{Min: 6 * terms.Hour, Max: 6 * terms.Hour}}
+	s.Parties[4].Policy = &model.Policy{RepliesIn: model.Span{Min: 6 * terms.Hour, Max: 6 * terms.Hour}}
 	r := play(t, s, sim.Options{})
 	if !r.Held() {
 		t.Errorf("an expectation or a check failed: %+v", r.Findings)
@@ -418,7 +419,7 @@ func TestPlayStopsWithContext(t *testing.T) {
 func TestRealTimeOutcomes(t *testing.T) {
 	compared := 0
 	for _, name := range []string{"one-month-truce", "oval-office-rift", "minerals-and-backstop", "temporary-pause"} {
-		file, src, err := scenarios.Open("../scenarios/" + name + ".yaml")
+		file, src, err := scenarios.Open(name)
 		if err != nil {
 			t.Fatal(err)
 		}

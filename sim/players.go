@@ -5,8 +5,8 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/core/bargain"
 	"github.com/parley-sim/parley/sim/policy"
+	"github.com/parley-sim/parley/sim/policy/bargain"
 )
 
 // players lets policies, bargainers and programs choose the moves of their capitals. It decides when each is asked,

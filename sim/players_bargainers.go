@@ -4,8 +4,8 @@ import (
 	"strconv"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/core/bargain"
 	"github.com/parley-sim/parley/sim/policy"
+	"github.com/parley-sim/parley/sim/policy/bargain"
 )
 
 // bargainer decides for a capital whose policy says "bargains: true". Its pledges are still made by

@@ -8,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/agent"
 	"github.com/parley-sim/parley/sim/policy"
 )
@@ -37,7 +38,7 @@ type ProgramRun struct {
 // program is the running program that decides for a capital.
 type program struct {
 	*agent.Agent
-	party          *scenarios.Party // what the scenario says about its capital
+	party          *model.Party     // what the scenario says about its capital
 	words          *scenarios.Words // reads the program's moves
 	report         *ProgramRun      // what the program has done so far
 	state          *terms.State     // what it is told: see publicState

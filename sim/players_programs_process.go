@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/agent"
 )
 
@@ -30,7 +30,7 @@ func (o *Options) limits() agent.Limits {
 
 // Programs returns the commands of the programs that play capitals, such as [python3, capital.py].
 // The keys of the map are the ids of the capitals.
-func Programs(s *scenarios.Scenario) map[string][]string {
+func Programs(s *model.Scenario) map[string][]string {
 	all := map[string][]string{}
 	for i := range s.Parties {
 		if p := s.Parties[i].Policy; p != nil && len(p.Program) > 0 {
@@ -42,7 +42,7 @@ func Programs(s *scenarios.Scenario) map[string][]string {
 
 // startPrograms starts the programs that play capitals in a scenario. The caller must close them.
 // Do not call startPrograms in virtual time, because the programs have limits in real time.
-func startPrograms(s *scenarios.Scenario, o Options) (map[string]*agent.Agent, error) {
+func startPrograms(s *model.Scenario, o Options) (map[string]*agent.Agent, error) {
 	commands := Programs(s)
 	if len(commands) > 0 && !o.Programs {
 		return nil, ErrPrograms

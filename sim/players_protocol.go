@@ -5,7 +5,7 @@ import (
 	"math"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // The lines between Parley and a program. Each is one JSON object. Parley sends the
@@ -303,7 +303,7 @@ type helloLink struct {
 }
 
 // briefingFor returns the briefing of a party. It has nothing that is private to another.
-func briefingFor(s *scenarios.Scenario, party *scenarios.Party) helloBriefing {
+func briefingFor(s *model.Scenario, party *model.Party) helloBriefing {
 	b := helloBriefing{Title: s.Title, CommonBrief: s.Brief, Brief: party.Brief, Procedures: []helloProcedure{}, Links: []helloLink{}}
 	orEverybody := func(listed []string) (all []string) {
 		if len(listed) > 0 {

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // drawUnrulyStory returns a file without faults whose moves are often late, repeated or unauthorized.
@@ -96,7 +96,7 @@ func checkPredictions(t *testing.T, file string) (confirmed int) {
 	return confirmed
 }
 
-func movesOfStep(r *sim.Report, w scenarios.Problem) (moves []*sim.Played) {
+func movesOfStep(r *sim.Report, w model.Problem) (moves []*sim.Played) {
 	for _, item := range r.Timeline {
 		if m := item.Move; m != nil && m.Pos.Line == w.Pos.Line {
 			moves = append(moves, m)

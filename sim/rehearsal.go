@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/core/hold"
+	"github.com/parley-sim/parley/sim/internal/hold"
 	"github.com/parley-sim/parley/sim/policy"
 )
 

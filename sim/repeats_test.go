@@ -8,9 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // repeatedStep is a step of a test file. Its times are in seconds.
@@ -119,18 +120,18 @@ func drawRepeats(r *rand.Rand) repeatedFile {
 }
 
 // drawEdit returns an edit of one round, or of its plan.
-func drawEdit(r *rand.Rand, s *scenarios.Scenario) scenarios.Edit {
+func drawEdit(r *rand.Rand, s *model.Scenario) edit.Edit {
 	step := r.IntN(len(s.Script))
 	path := []string{"script", strconv.Itoa(step)}
 	switch r.IntN(4) {
 	case 0:
-		return scenarios.Edit{Path: path}
+		return edit.Edit{Path: path}
 	case 1:
-		return scenarios.Edit{Path: append(path, "at"), Values: []string{fmt.Sprintf("%ds", r.IntN(30))}}
+		return edit.Edit{Path: append(path, "at"), Values: []string{fmt.Sprintf("%ds", r.IntN(30))}}
 	case 2:
-		return scenarios.Edit{Path: path, Values: []string{"{at: 9s, crash: a, for: 3s}"}, Before: true}
+		return edit.Edit{Path: path, Values: []string{"{at: 9s, crash: a, for: 3s}"}, Before: true}
 	}
-	return scenarios.Edit{Path: []string{"plans", "aid-2", "terms", "tons"}, Values: []string{"9"}}
+	return edit.Edit{Path: []string{"plans", "aid-2", "terms", "tons"}, Values: []string{"9"}}
 }
 
 // A range under "at" draws by the index of its step, which is the same in both files. So are the times.
@@ -141,11 +142,11 @@ func TestRepeatedStepsHaveTheRecordOfTheirRoundsWrittenOut(t *testing.T) {
 		short, long := f.repeated(), f.writtenOut()
 		wantSameRun(t, short, long)
 
-		edit := drawEdit(r, parseText(t, long))
+		change := drawEdit(r, parseText(t, long))
 		edited := func(text string) string {
-			now, err := scenarios.Locate("", []byte(text)).Edited(edit)
+			now, err := edit.Locate("", []byte(text)).Edited(change)
 			if err != nil {
-				t.Fatalf("%+v: %v\n%s", edit, err, text)
+				t.Fatalf("%+v: %v\n%s", change, err, text)
 			}
 			return now
 		}

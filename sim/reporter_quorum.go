@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // Connected nodes are not always a quorum: their links can be too slow, or lose the entries of the log, and a
@@ -67,7 +67,7 @@ func (rp *reporter) failsToCommit() bool {
 		return rp.machines.isPrompt(a, b) && rp.machines.lossBetween(a, b) < mostLoss
 	}
 	carriesEntries := func(a, b *capital) bool {
-		return carriesVotes(a, b) && !rp.machines.lines[scenarios.Link{From: a.id, To: b.id}].LosesEntries
+		return carriesVotes(a, b) && !rp.machines.lines[model.Link{From: a.id, To: b.id}].LosesEntries
 	}
 	hasRaftStalled := rp.machines.gaveUpSettling && !rp.machines.hasLossyLink() // with loss, leaders come and go, and still commit
 	leader := rp.byID[rp.machines.leader()]
@@ -102,7 +102,7 @@ func (rp *reporter) hopelessLoss() float64 {
 
 // needsNoQuorum reports whether a finding has the same result, whatever the nodes have failed to commit.
 // That includes all findings about the nodes themselves, which test just what the faults have done.
-func needsNoQuorum(e *scenarios.Expectation, f *Finding) bool {
+func needsNoQuorum(e *model.Expectation, f *Finding) bool {
 	switch {
 	case f.Facts == nil:
 		return false

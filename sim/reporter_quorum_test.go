@@ -7,7 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // hasWorkLeft reports whether a run has ended with a move or a deadline that was due, and not committed.

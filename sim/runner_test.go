@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 const raceCount = 200
@@ -82,7 +82,7 @@ func surelyHasQuorum(r *sim.Report, capital string, at terms.Instant) bool {
 			continue
 		}
 		script := r.Scenario.Script
-		step := script[slices.IndexFunc(script, func(s scenarios.Step) bool { return s.Pos == it.Pos })]
+		step := script[slices.IndexFunc(script, func(s model.Step) bool { return s.Pos == it.Pos })]
 		if it.Fault.Kind != step.Fault.Kind { // its repair
 			continue
 		}
@@ -91,7 +91,7 @@ func surelyHasQuorum(r *sim.Report, capital string, at terms.Instant) bool {
 			return false
 		}
 		for _, id := range it.Fault.Capitals {
-			if isActive || it.Fault.Kind == scenarios.FaultWipe {
+			if isActive || it.Fault.Kind == model.FaultWipe {
 				missing[id] = true
 			}
 		}

@@ -3,7 +3,7 @@ package sim
 import (
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/core/instant"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // This file refuses a delayed answer that the rules would count for a later question than its own.
@@ -85,7 +85,7 @@ func (sub *submitter) refuseLate(c *capital, p *pending) bool {
 	sub.recorder.addToTimeline(p, nil)
 	if p.wait != nil {
 		p.wait.end(p)
-		p.wait.Answered = instant.Set(sub.now)
+		p.wait.Answered = model.NonZero(sub.now)
 	}
 	if c.program != nil && m.Policy {
 		c.program.tellRefusal(c, &m.Move, m.Reason)

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -105,14 +105,14 @@ script:
 
 // BenchmarkChainedSteps compares 400 steps, each of which waits for the one before, with 100.
 func BenchmarkChainedSteps(b *testing.B) {
-	chain := func(steps int) *scenarios.Scenario {
+	chain := func(steps int) *model.Scenario {
 		text := "capitals: [a, b, c, d, e]\nscript:\n  - {at: 0h, say: first, by: a}\n"
 		for i := 1; i < steps; i++ {
 			text += fmt.Sprintf("  - {when: {recorded: say, times: %d}, say: next, by: b}\n", i)
 		}
 		return parseText(b, text)
 	}
-	chains, took := []*scenarios.Scenario{chain(100), chain(400)}, [2]time.Duration{}
+	chains, took := []*model.Scenario{chain(100), chain(400)}, [2]time.Duration{}
 	for b.Loop() {
 		for i, s := range chains {
 			began := time.Now()

@@ -1,25 +1,25 @@
 package sim
 
-import "github.com/parley-sim/parley/scenarios"
+import "github.com/parley-sim/parley/scenarios/model"
 
 // An ultimatum is a negated "within" under "when": "if South has not consented within three days". What it demands
 // counts as met until its time is over, so that the step does not run at the start.
 
 // ultimatum is one such demand.
 type ultimatum struct {
-	demand  *scenarios.Expectation
+	demand  *model.Expectation
 	onNodes bool // it is about the nodes' copies of the record
 }
 
 // scheduleUltimatums puts the time limits of a condition, which can be nil, on the agenda.
-func (tr *triggers) scheduleUltimatums(e *scenarios.Expectation, negated, onNodes bool) {
+func (tr *triggers) scheduleUltimatums(e *model.Expectation, negated, onNodes bool) {
 	if e == nil {
 		return
 	}
 	negated = negated != e.Not
 	if negated && e.Within != nil {
 		if tr.takenAsMet == nil {
-			tr.takenAsMet = map[*scenarios.Expectation]bool{}
+			tr.takenAsMet = map[*model.Expectation]bool{}
 		}
 		tr.takenAsMet[e] = true
 		tr.ultimatums = append(tr.ultimatums, ultimatum{e, onNodes})

@@ -6,8 +6,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/parley-sim/parley/node/storage"
-	"github.com/parley-sim/parley/sim/internal/core/raftsteps"
 	"github.com/parley-sim/parley/sim/network"
+	"github.com/parley-sim/parley/sim/observe/raftsteps"
 )
 
 // Vote is a request for a vote in Raft's election of a leader, or the answer to it. It has nothing

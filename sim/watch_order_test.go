@@ -7,7 +7,7 @@ import (
 	"github.com/rogpeppe/go-internal/diff"
 
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // eventsOf runs a random file, and returns its events as lines of JSON.

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/parley-sim/parley/sim/internal/testing/every"
+	"github.com/parley-sim/parley/sim/simtest/every"
 )
 
 // A fault that the direct world neither plays nor refuses would give a result as if the link worked.

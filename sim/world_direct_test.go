@@ -15,18 +15,19 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
 // withoutFaults returns a copy of the scenario without faults and without "settle: false" in its
 // script, and without expectations about machines.
-func withoutFaults(s *scenarios.Scenario) *scenarios.Scenario {
+func withoutFaults(s *model.Scenario) *model.Scenario {
 	copied := *s
-	copied.Script = slices.DeleteFunc(slices.Clone(s.Script), func(step scenarios.Step) bool { return step.Fault != nil })
+	copied.Script = slices.DeleteFunc(slices.Clone(s.Script), func(step model.Step) bool { return step.Fault != nil })
 	for i := range copied.Script {
 		copied.Script[i].NoSettle = false
 	}
-	copied.Expect = slices.DeleteFunc(slices.Clone(s.Expect), func(e scenarios.Expectation) bool {
+	copied.Expect = slices.DeleteFunc(slices.Clone(s.Expect), func(e model.Expectation) bool {
 		return e.Leader != "" || e.Elections != nil
 	})
 	return &copied
@@ -42,7 +43,7 @@ type testingT interface {
 // compareWithFaults plays a scenario with its faults twice: with PlayFaults, and with real Raft in
 // virtual time. It compares the political results. If only real Raft can play the scenario, it
 // compares nothing and returns false.
-func compareWithFaults(t testingT, s *scenarios.Scenario, seed int64) (virtual *sim.Report, compared bool) {
+func compareWithFaults(t testingT, s *model.Scenario, seed int64) (virtual *sim.Report, compared bool) {
 	t.Helper()
 	program, err := sim.Compile(s)
 	if err != nil {
@@ -68,7 +69,7 @@ func compareWithFaults(t testingT, s *scenarios.Scenario, seed int64) (virtual *
 // compareWithoutFaults plays a scenario in virtual time and in the three ways that send no
 // messages: with PlayFaults, with the back end Direct, and with Program.Play. It compares the
 // reports. The scenario must have no faults.
-func compareWithoutFaults(t testingT, s *scenarios.Scenario, seed int64) *sim.Report {
+func compareWithoutFaults(t testingT, s *model.Scenario, seed int64) *sim.Report {
 	t.Helper()
 	virtual, compared := compareWithFaults(t, s, seed)
 	if !compared {
@@ -145,7 +146,7 @@ func waitLines(r *sim.Report) []string {
 // in virtual time. It plays the scenarios of the library and of the folder testdata without faults,
 // and those of the library also with their faults.
 func TestDirectEqualsVirtual(t *testing.T) {
-	library, err := filepath.Glob("../scenarios/*.yaml")
+	library, err := filepath.Glob("../scenarios/[tv]*/*.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -377,7 +378,7 @@ func BenchmarkDirect(b *testing.B) {
 }
 
 func BenchmarkDirectFaults(b *testing.B) {
-	p, err := sim.Compile(readScenario(b, "../scenarios/coalition-of-the-willing.yaml"))
+	p, err := sim.Compile(readScenario(b, "../scenarios/talks/coalition-of-the-willing.yaml"))
 	if err != nil {
 		b.Fatal(err)
 	}

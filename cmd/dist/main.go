@@ -23,8 +23,8 @@ import (
 	"testing/fstest"
 	"time"
 
-	"github.com/parley-sim/parley/cmd/internal/manual"
-	"github.com/parley-sim/parley/cmd/internal/notices"
+	"github.com/parley-sim/parley/cmd/internal/packaging/manual"
+	"github.com/parley-sim/parley/cmd/internal/packaging/notices"
 )
 
 // defaultTargets are the systems, as GOOS/GOARCH, for which archives are built if the command line
@@ -126,7 +126,7 @@ func compile(system, processor, version string) (binary []byte, err error) {
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
 	out := filepath.Join(folder, "parley")
-	linker := "-s -w -X github.com/parley-sim/parley/cmd/internal/build.gitVersion=" + version
+	linker := "-s -w -X github.com/parley-sim/parley/cmd/internal/packaging/build.gitVersion=" + version
 	cmd := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags", linker, "-o", out, "./cmd/parley")
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS="+system, "GOARCH="+processor)
 	cmd.Stderr = os.Stderr

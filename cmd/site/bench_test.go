@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/web/browser"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 
 // grown returns a text with five parties, who have points for each value and a few red lines, and

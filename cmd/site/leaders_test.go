@@ -6,10 +6,10 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/web/browser"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/bubble"
-	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 
 // testLeaders checks that the page elects the leaders that the command elects.

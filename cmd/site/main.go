@@ -15,10 +15,10 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/manual"
-	"github.com/parley-sim/parley/cmd/internal/notices"
-	"github.com/parley-sim/parley/sim/workbench"
-	"github.com/parley-sim/parley/sim/workbench/web"
+	"github.com/parley-sim/parley/cmd/internal/packaging/manual"
+	"github.com/parley-sim/parley/cmd/internal/packaging/notices"
+	"github.com/parley-sim/parley/cmd/internal/web/editor"
+	"github.com/parley-sim/parley/cmd/internal/web/editor/web"
 )
 
 // maxSize is the largest size of the file in bytes. The file must open quickly, and must be small
@@ -53,7 +53,7 @@ func write(ctx context.Context, out string) error {
 	if err != nil {
 		return fmt.Errorf("the Go installation is missing a required file; reinstall Go from https://go.dev/dl: %w", err)
 	}
-	opening, err := workbench.New(nil, nil).Opening(ctx, "", "") // this call plays nothing on machines, so the engine needs no player
+	opening, err := editor.New(nil, nil).Opening(ctx, "", "") // this call plays nothing on machines, so the engine needs no player
 	if err != nil {
 		return err
 	}

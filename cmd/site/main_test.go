@@ -8,8 +8,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/parley-sim/parley/sim/lesson"
-	"github.com/parley-sim/parley/sim/report/page/browser"
+	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
+	"github.com/parley-sim/parley/cmd/internal/web/browser"
 )
 
 func TestMain(m *testing.M) { os.Exit(browser.Run(m)) }

@@ -9,7 +9,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/parley-sim/parley/sim/report/page/browser"
+	"github.com/parley-sim/parley/cmd/internal/web/browser"
 )
 
 // testStage goes from the first page to the stage, plays a scene in WebAssembly, reloads, and comes back.
@@ -73,7 +73,7 @@ func testMembers(t *testing.T, address string) {
 	p := browser.Open(t, address+"#stage=free.0", 1280, 720, false)
 	t.Cleanup(func() { p.MustBeClean("blob:") })
 	for _, scene := range []string{"leave", "join"} {
-		want, err := os.ReadFile("sim/internal/teaching/stage/testdata/" + scene + ".txt")
+		want, err := os.ReadFile("cmd/internal/teaching/stage/testdata/" + scene + ".txt")
 		if err != nil {
 			t.Fatal(err)
 		}

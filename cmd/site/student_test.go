@@ -9,10 +9,10 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
-	"github.com/parley-sim/parley/scenarios/lessons"
-	"github.com/parley-sim/parley/sim/lesson"
-	"github.com/parley-sim/parley/sim/report/page/browser"
+	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
+	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
+	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 var sequences = flag.Int("sequences", 10, "how many random sequences a student plays on a slow engine")
@@ -28,13 +28,13 @@ func quickExercise(t *testing.T) []byte {
 		"script:\n", "script:\n  - {at: 9d, crash: harbour}\n")
 	files := fstest.MapFS{}
 	for _, name := range []string{"brief.md", "lesson.yaml", "start/talks.yaml", "solution/talks.yaml", "wrong/one-party/talks.yaml"} {
-		text, err := fs.ReadFile(lessons.Template(), name)
+		text, err := fs.ReadFile(exercises.Template(), name)
 		if err != nil {
 			t.Fatal(err)
 		}
 		files[name] = &fstest.MapFile{Data: []byte(changes.Replace(string(text)))}
 	}
-	l, err := lessons.Load("mine", files)
+	l, err := exercises.Load("mine", files)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 
+	"github.com/parley-sim/parley/cmd/internal/web/browser"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 
 // dragPartition drags the end of the lost veto's partition to day 5, and undoes that.

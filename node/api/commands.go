@@ -16,8 +16,8 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/internal/fault"
+	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/node/textfile"
 )
 
 // submit answers POST /v1/moves.

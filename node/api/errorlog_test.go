@@ -8,7 +8,7 @@ import (
 	"go.uber.org/zap/zapcore"
 	"go.uber.org/zap/zaptest/observer"
 
-	"github.com/parley-sim/parley/node/hlog"
+	"github.com/parley-sim/parley/node/internal/hlog"
 )
 
 func TestFailedHandshakesAreLoggedOnceForEachHostAndReason(t *testing.T) {

@@ -19,7 +19,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/parley-sim/parley/node"
-	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/node/support/textfile"
 )
 
 // request is a client's request. If its route allows the query ?wait=5s, the request's context ends

@@ -15,7 +15,7 @@ import (
 	"github.com/hashicorp/raft"
 	"go.uber.org/zap"
 
-	"github.com/parley-sim/parley/node/hlog"
+	"github.com/parley-sim/parley/node/internal/hlog"
 )
 
 // openSnapshots returns the snapshot store of a data folder.

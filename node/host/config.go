@@ -17,8 +17,8 @@ import (
 	"unicode"
 
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/node/textfile"
 )
 
 // ConfigFormat is the only format of config.json that this version of Parley reads and writes.

@@ -15,7 +15,7 @@ import (
 
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/identity"
-	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/node/support/textfile"
 )
 
 // progressInterval is the time between two log messages while a capital reads its record.

@@ -17,9 +17,9 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/node"
-	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/identity"
-	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/node/support/child"
+	"github.com/parley-sim/parley/node/support/textfile"
 )
 
 // Time limits. They are long, because the machine may be busy.

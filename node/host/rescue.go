@@ -7,9 +7,9 @@ import (
 
 	"go.uber.org/zap"
 
-	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/support/advice"
 )
 
 // A capital whose data file is deleted goes on with the open file, because the others may need it for

@@ -9,11 +9,11 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node"
-	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/storage"
+	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/terms"
 )
 

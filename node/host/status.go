@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/node"
-	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/terms"
 )
 

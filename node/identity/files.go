@@ -9,7 +9,7 @@ import (
 	"runtime"
 
 	"github.com/parley-sim/parley/node/internal/system"
-	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/node/support/textfile"
 )
 
 // The modes with which folders, keys and certificates are created.

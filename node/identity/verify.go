@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/parley-sim/parley/node/advice"
+	"github.com/parley-sim/parley/node/support/advice"
 )
 
 // Errors for certificates and keys. This package usually adds details to them, such as the id of

@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/parley-sim/parley/node/hlog"
+	"github.com/parley-sim/parley/node/internal/hlog"
 )
 
 // BenchmarkTransport measures how long a log entry of 1 KiB and its answer take: over a wire, and

@@ -12,7 +12,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/parley-sim/parley/node/hlog"
+	"github.com/parley-sim/parley/node/internal/hlog"
 	"github.com/parley-sim/parley/node/internal/undertest"
 )
 

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/node/textfile"
-	"github.com/parley-sim/parley/scenarios/internal/lazy"
+	"github.com/parley-sim/parley/node/support/lazy"
+	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/internal/yamltree"

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/scenarios/internal/parser"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"

@@ -7,7 +7,6 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/internal/message"
-	"github.com/parley-sim/parley/scenarios/internal/shared"
 )
 
 // Tally says how many capitals have given each answer in a vote. A nil number stands for any.
@@ -43,7 +42,7 @@ const Failed terms.Outcome = "failed"
 // Allows reports whether the plan of the expectation may have this outcome.
 func (e *Expectation) Allows(outcome terms.Outcome) bool {
 	if e.Outcome == Failed {
-		return slices.Contains(shared.FailedOutcomes, outcome)
+		return slices.Contains(FailedOutcomes, outcome)
 	}
 	return e.Outcome == "" || e.Outcome == outcome
 }
@@ -88,3 +87,6 @@ func (e *Expectation) AboutNodes() bool {
 	isOfLeader := e.Leader != "" || e.NoLeader || e.Elections != nil
 	return isOfLeader || e.Raft != nil || len(e.Nodes) > 0
 }
+
+// FailedOutcomes has the outcomes for which the word "failed" stands.
+var FailedOutcomes = []terms.Outcome{terms.Vetoed, terms.Rejected, terms.Lapsed, terms.Withdrawn}

@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/shared"
 )
 
 // Unsure marks what the author of a scenario doubts about a capital. A run ignores the marks.
@@ -35,7 +34,7 @@ func (p *Policy) limits(key string) (all, unsure [][]terms.Test) {
 // It compares the tests, so it also holds for a copy of the policy that lacks some limits.
 func (p *Policy) IsUnsure(key string, i int) bool {
 	all, unsure := p.limits(key)
-	return shared.HasLimit(unsure, all[i])
+	return HasLimit(unsure, all[i])
 }
 
 // LimitPath returns where the file has item i of RedLines or Needs: key is "red_lines" or "needs".
@@ -47,4 +46,12 @@ func (p *Policy) LimitPath(key string, i int) []string {
 		return []string{"unsure", key, strconv.Itoa(i - firm)}
 	}
 	return []string{key, strconv.Itoa(i)}
+}
+
+// HasLimit reports whether a list of red lines or needs has one with exactly these tests.
+func HasLimit(all [][]terms.Test, limit []terms.Test) bool {
+	same := func(a, b terms.Test) bool {
+		return a.Term == b.Term && a.Op == b.Op && slices.EqualFunc(a.Values, b.Values, terms.Value.Equal)
+	}
+	return slices.ContainsFunc(all, func(x []terms.Test) bool { return slices.EqualFunc(x, limit, same) })
 }

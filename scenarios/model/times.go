@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -54,3 +55,6 @@ func (s *Scenario) Longest() terms.Duration {
 	}
 	return max(s.Horizon, s.Charter.Zone.Add(s.Start, terms.Months(120)).Sub(s.Start))
 }
+
+// NonZero returns an instant for a field in which 0 means none. Like the rules, it moves 0 by a second.
+func NonZero(at terms.Instant) terms.Instant { return cmp.Or(at, 1) }

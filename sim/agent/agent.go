@@ -21,8 +21,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/parley-sim/parley/node/child"
-	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/node/support/child"
+	"github.com/parley-sim/parley/node/support/textfile"
 )
 
 // Limits are the limits for a program, in real time and in bytes.

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/sim/agent"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // TestMain runs the tests. With an argument such as play-echo, it is a program that a test starts.

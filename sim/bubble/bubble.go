@@ -37,7 +37,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/node/support/textfile"
 )
 
 // DefaultWatchdog is the real time without progress after which Run gives up by default.

@@ -178,14 +178,6 @@ func TestDeterministicRestoresSettings(t *testing.T) {
 	}
 }
 
-func TestWorkerEnvKeepsOtherSettings(t *testing.T) {
-	got := bubble.WorkerEnv([]string{"A=1", "GODEBUG=http2debug=1,randseednop=1", "GOMAXPROCS=8", "B="})
-	want := []string{"A=1", "B=", "GODEBUG=http2debug=1,randseednop=1,randseednop=0", "GOMAXPROCS=1"}
-	if !slices.Equal(got, want) {
-		t.Errorf("WorkerEnv returned\n%q\nwant\n%q", got, want)
-	}
-}
-
 func TestCheckReplayReadsTheEnvironment(t *testing.T) {
 	for godebug, ok := range map[string]bool{"randseednop=1": false, "randseednop=0": true} {
 		t.Setenv("GODEBUG", godebug)

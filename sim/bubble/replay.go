@@ -63,32 +63,6 @@ func ChildEnv() []string {
 	return append(env, "GODEBUG="+strings.Join(settings, ","))
 }
 
-// WorkerEnv returns the environment for a worker process whose runs can be repeated. It has the
-// variables in environ (see os.Environ), the setting that CheckReplay needs, and GOMAXPROCS=1, so
-// that the process uses one processor.
-//
-// Deprecated: once Go drops that setting, a process that is started with it fails. Use [ChildEnv],
-// and call [EnableSeed] in the worker.
-func WorkerEnv(environ []string) []string {
-	env := make([]string, 0, len(environ)+2)
-	var settings []string
-	for _, entry := range environ {
-		name, value, _ := strings.Cut(entry, "=")
-		switch name {
-		case "GODEBUG":
-			settings = nil // if a variable is listed twice, the last one counts
-			if value != "" {
-				settings = strings.Split(value, ",")
-			}
-		case "GOMAXPROCS":
-		default:
-			env = append(env, entry)
-		}
-	}
-	settings = append(settings, seedSetting) // if a setting is listed twice, the last one counts
-	return append(env, "GODEBUG="+strings.Join(settings, ","), "GOMAXPROCS=1")
-}
-
 // godebug returns the value of a setting in a GODEBUG list. If the list has the setting twice, the
 // last value counts.
 func godebug(list, name string) (value string) {

@@ -12,8 +12,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/parley-sim/parley/sim/bubble"
-	"github.com/parley-sim/parley/sim/internal/testing/every"
 	"github.com/parley-sim/parley/sim/network"
+	"github.com/parley-sim/parley/sim/simtest/every"
 )
 
 // serveRaft calls the function "answer" with each Raft request to a capital, until the channel

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // Assessment is how a text compares with the limits and the score sheet of one capital. It has all
@@ -24,7 +24,7 @@ type Assessment struct {
 
 // Assess compares a text with the limits and the score sheet of a capital. Policies answer by it.
 // A capital of which the scenario says nothing has nothing against any text.
-func Assess(s *scenarios.Scenario, capital string, text []terms.Setting) Assessment {
+func Assess(s *model.Scenario, capital string, text []terms.Setting) Assessment {
 	for i := range s.Parties {
 		if s.Parties[i].Capital == capital {
 			return assess(&s.Parties[i], s.Horizon, text)
@@ -33,9 +33,9 @@ func Assess(s *scenarios.Scenario, capital string, text []terms.Setting) Assessm
 	return Assessment{}
 }
 
-func assess(party *scenarios.Party, horizon terms.Duration, text []terms.Setting) Assessment {
+func assess(party *model.Party, horizon terms.Duration, text []terms.Setting) Assessment {
 	a := Assessment{Points: ScoreOf(party.Scores, text)}
-	var concession *scenarios.Concession
+	var concession *model.Concession
 	if p := party.Policy; p != nil {
 		concession = p.Concession
 		for _, line := range p.RedLines {
@@ -60,7 +60,7 @@ func assess(party *scenarios.Party, horizon terms.Duration, text []terms.Setting
 }
 
 // IsScored reports whether the points of a capital count: see Assessment.Scored.
-func IsScored(p *scenarios.Party) bool { return p.CountsPoints() }
+func IsScored(p *model.Party) bool { return p.CountsPoints() }
 
 // TooFewPoints reports whether the text is worth less than the capital's walk-away.
 func (a Assessment) TooFewPoints() bool { return a.Scored && a.Points < a.WalkAway }

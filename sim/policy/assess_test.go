@@ -6,6 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
@@ -29,7 +30,7 @@ plans: {peace: {terms: {jets: true, assets: frozen, land: kept, troops: 4000}}}
 script: [{at: 0h, propose: peace, by: easy}]
 `
 
-func parseAssessed(t *testing.T) (*scenarios.Scenario, []terms.Setting) {
+func parseAssessed(t *testing.T) (*model.Scenario, []terms.Setting) {
 	t.Helper()
 	s, err := scenarios.Parse("assessed.yaml", []byte(assessed))
 	if err != nil {

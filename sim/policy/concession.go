@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // A capital can lower its demands with time. It then uses the tactic of Faratin, Sierra and
@@ -30,7 +30,7 @@ import (
 // its demands. The parameter "alpha" is this part, such as 0.5 for half. The parameter "period" is
 // T in the formula above: the time after which the capital gives up nothing more. The result is
 // rounded up to whole minutes, but it is never longer than period.
-func TimeToReach(c *scenarios.Concession, alpha float64, period terms.Duration) terms.Duration {
+func TimeToReach(c *model.Concession, alpha float64, period terms.Duration) terms.Duration {
 	if alpha <= c.Initial {
 		return 0
 	}
@@ -44,7 +44,7 @@ func TimeToReach(c *scenarios.Concession, alpha float64, period terms.Duration) 
 
 // ScoreOf returns what a text, the terms of a plan, is worth to a capital: the sum of the points of
 // all lines in the score sheet whose condition holds.
-func ScoreOf(scores []scenarios.Score, text []terms.Setting) terms.Number {
+func ScoreOf(scores []model.Score, text []terms.Setting) terms.Number {
 	var at map[string]int // so that a long text is not searched for each line
 	if len(text) > 40 {
 		at = make(map[string]int, len(text))
@@ -74,7 +74,7 @@ func ScoreOf(scores []scenarios.Score, text []terms.Setting) terms.Number {
 // So of the lines "force: un" and "force: none" in a score sheet, only the better one counts. But
 // comparisons such as "troops: >= 5000" can hold together, and so can lines about a set of
 // capitals. So each line of these two kinds counts if its points are positive.
-func BestScore(scores []scenarios.Score) terms.Number {
+func BestScore(scores []model.Score) terms.Number {
 	best := map[string]terms.Number{}
 	var sum terms.Number
 	for _, s := range scores {
@@ -92,7 +92,7 @@ func BestScore(scores []scenarios.Score) terms.Number {
 
 // timeToAccept returns how much time passes from the start until a capital with a concession
 // accepts a score that is not below its walk-away.
-func timeToAccept(c *scenarios.Concession, score, best, walkAway terms.Number, horizon terms.Duration) terms.Duration {
+func timeToAccept(c *model.Concession, score, best, walkAway terms.Number, horizon terms.Duration) terms.Duration {
 	if best <= walkAway || score >= best {
 		return 0
 	}

@@ -12,7 +12,7 @@ import (
 	"strconv"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // View is the state of a capital's own machine, as the capital's policy sees it.
@@ -27,8 +27,8 @@ type View interface {
 
 // Task is something that a capital wants to do after a delay.
 type Task struct {
-	Matter Matter          // what the task is about; if [Policy.Tasks] returns a task again, its matter is the same
-	pledge *scenarios.Join // the pledge to make; nil if the task is to answer a text
+	Matter Matter      // what the task is about; if [Policy.Tasks] returns a task again, its matter is the same
+	pledge *model.Join // the pledge to make; nil if the task is to answer a text
 }
 
 // Matter is the subject of a task: a text at one stage, or a pledge that the capital could make.
@@ -49,12 +49,12 @@ type Reply struct {
 
 // Policy decides what a capital answers to texts, and what it pledges.
 type Policy struct {
-	party   *scenarios.Party
+	party   *model.Party
 	start   terms.Instant  // when the scenario starts
 	horizon terms.Duration // how long it lasts at most
 	seed    int64          // for the random delay before each task
 
-	openings []terms.Event // see [scenarios.Scenario.Openings]; the last one for a stage counts
+	openings []terms.Event // see [model.Scenario.Openings]; the last one for a stage counts
 
 	// OldStages says when stages opened in another run. In these stages, the random delays are the
 	// same as in that run. Its keys have no Opened. It can be nil.
@@ -62,7 +62,7 @@ type Policy struct {
 }
 
 // New returns the policy of a party. The field party.Policy must not be nil.
-func New(s *scenarios.Scenario, party *scenarios.Party, seed int64) *Policy {
+func New(s *model.Scenario, party *model.Party, seed int64) *Policy {
 	return &Policy{party: party, start: s.Start, horizon: s.Horizon, seed: seed, openings: s.Openings}
 }
 
@@ -169,13 +169,13 @@ func (p *Policy) replyWith(plan *terms.PlanView, m terms.Move) Reply {
 }
 
 // moveFor returns the move for an answer. For silence it returns an empty move.
-func moveFor(a scenarios.Answer) terms.Move {
+func moveFor(a model.Answer) terms.Move {
 	switch a {
-	case scenarios.AnswerObject:
+	case model.AnswerObject:
 		return terms.Move{Verb: terms.VerbObject}
-	case scenarios.AnswerAbstain:
+	case model.AnswerAbstain:
 		return terms.Move{Verb: terms.VerbAbstain}
-	case scenarios.AnswerSilence:
+	case model.AnswerSilence:
 		return terms.Move{}
 	}
 	return terms.Move{Verb: terms.VerbConsent}
@@ -183,7 +183,7 @@ func moveFor(a scenarios.Answer) terms.Move {
 
 // wouldJoin reports whether the capital now wants to make a pledge: it has no pledge to the term
 // yet, enough other capitals have one that counts, and the conditions in the scenario hold.
-func (p *Policy) wouldJoin(v View, j *scenarios.Join) bool {
+func (p *Policy) wouldJoin(v View, j *model.Join) bool {
 	others := 0
 	for _, pl := range v.Pledges() {
 		if pl.Term != j.Term {
@@ -202,7 +202,7 @@ func (p *Policy) wouldJoin(v View, j *scenarios.Join) bool {
 // Draw returns a random duration between span.Min and span.Max, in steps of a minute from span.Min.
 // If span.Min and span.Max are less than an hour apart, each step is a second. The duration depends
 // only on the span, the seed and the purpose (see Hash), and not on earlier calls.
-func Draw(seed int64, span scenarios.Span, purpose ...string) terms.Duration {
+func Draw(seed int64, span model.Span, purpose ...string) terms.Duration {
 	if span.Max <= span.Min {
 		return span.Min
 	}
@@ -215,7 +215,7 @@ func Draw(seed int64, span scenarios.Span, purpose ...string) terms.Duration {
 }
 
 // DrawStep returns the times that a seed gives to a step with some index in its script. Without At, at is 0.
-func DrawStep(seed int64, step *scenarios.Step, index int) (at, after terms.Duration) {
+func DrawStep(seed int64, step *model.Step, index int) (at, after terms.Duration) {
 	key := step.KeyAt(index)
 	if step.At != nil {
 		at = Draw(seed, *step.At, "at", strconv.Itoa(key.Index))

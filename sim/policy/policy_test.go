@@ -9,6 +9,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
@@ -26,7 +27,7 @@ script: [{at: 0h, propose: deal, by: p}]
 `
 
 // newConference returns the scenario, the state after the proposal, and a function to make moves.
-func newConference(t *testing.T) (*scenarios.Scenario, *terms.State, func(by string, m terms.Move)) {
+func newConference(t *testing.T) (*model.Scenario, *terms.State, func(by string, m terms.Move)) {
 	t.Helper()
 	s, err := scenarios.Parse("table.yaml", []byte(conference))
 	if err != nil {
@@ -53,7 +54,7 @@ func hasChoice(term, value string) terms.Test {
 var atLeast30Days = terms.Test{Term: "days", Op: terms.OpAtLeast, Values: []terms.Value{terms.Span(30 * terms.Day)}}
 
 // answerOf returns what a capital's policy answers to the plan, one day after the proposal.
-func answerOf(t *testing.T, capital string, party scenarios.Party) policy.Reply {
+func answerOf(t *testing.T, capital string, party model.Party) policy.Reply {
 	t.Helper()
 	s, state, _ := newConference(t)
 	party.Capital = capital
@@ -68,31 +69,31 @@ func answerOf(t *testing.T, capital string, party scenarios.Party) policy.Reply 
 func TestAnswers(t *testing.T) {
 	forceUN := [][]terms.Test{{hasChoice("force", "un")}}
 	number := func(n int64) *terms.Number { x := terms.Int(n); return &x }
-	scores := []scenarios.Score{{Term: "force", Test: hasChoice("force", "un"), Points: terms.Int(6)}, {Term: "force", Test: hasChoice("force", "none"), Points: terms.Int(10)}}
+	scores := []model.Score{{Term: "force", Test: hasChoice("force", "un"), Points: terms.Int(6)}, {Term: "force", Test: hasChoice("force", "none"), Points: terms.Int(10)}}
 	for _, c := range []struct {
 		name    string
 		capital string
-		party   scenarios.Party
+		party   model.Party
 		verb    terms.Verb
 		citing  []string
 		again   terms.Duration // time from the start until the policy wants to be asked again; 0: never
 	}{
-		{"a red line, with a veto", "a", scenarios.Party{Policy: &scenarios.Policy{RedLines: forceUN}}, terms.VerbVeto, []string{"force"}, 0},
-		{"a red line, without a veto", "b", scenarios.Party{Policy: &scenarios.Policy{RedLines: forceUN}}, terms.VerbObject, nil, 0},
-		{"a red line that the text does not cross", "a", scenarios.Party{Policy: &scenarios.Policy{RedLines: [][]terms.Test{{hasChoice("force", "nato")}}}}, terms.VerbConsent, nil, 0},
-		{"only one of two tests of a red line holds", "a", scenarios.Party{Policy: &scenarios.Policy{RedLines: [][]terms.Test{{hasChoice("force", "un"), atLeast30Days}}}}, terms.VerbConsent, nil, 0},
-		{"a need that is not met", "b", scenarios.Party{Policy: &scenarios.Policy{Needs: [][]terms.Test{{atLeast30Days}}}}, terms.VerbSay, nil, 0},
-		{"a need that is met", "b", scenarios.Party{Policy: &scenarios.Policy{Needs: forceUN}}, terms.VerbConsent, nil, 0},
-		{"a red line is crossed, and a need is not met", "a", scenarios.Party{Policy: &scenarios.Policy{RedLines: forceUN, Needs: [][]terms.Test{{atLeast30Days}}}}, terms.VerbVeto, []string{"force"}, 0},
-		{"otherwise abstain", "b", scenarios.Party{Policy: &scenarios.Policy{Otherwise: scenarios.AnswerAbstain}}, terms.VerbAbstain, nil, 0},
-		{"otherwise object", "b", scenarios.Party{Policy: &scenarios.Policy{Otherwise: scenarios.AnswerObject}}, terms.VerbObject, nil, 0},
-		{"otherwise silence", "b", scenarios.Party{Policy: &scenarios.Policy{Otherwise: scenarios.AnswerSilence}}, "", nil, 0},
-		{"score equal to the walk-away", "b", scenarios.Party{Scores: scores, WalkAway: number(6), Policy: &scenarios.Policy{}}, terms.VerbConsent, nil, 0},
-		{"score below the walk-away", "b", scenarios.Party{Scores: scores, WalkAway: number(7), Policy: &scenarios.Policy{}}, terms.VerbObject, nil, 0},
-		{"linear concession: accepts later", "b", scenarios.Party{Scores: scores, WalkAway: number(2),
-			Policy: &scenarios.Policy{Concession: &scenarios.Concession{Exponent: 1}}}, "", nil, 10 * terms.Day},
-		{"fast concession: accepts after a day", "b", scenarios.Party{Scores: scores, WalkAway: number(2),
-			Policy: &scenarios.Policy{Concession: &scenarios.Concession{Exponent: 9}}}, terms.VerbConsent, nil, 0},
+		{"a red line, with a veto", "a", model.Party{Policy: &model.Policy{RedLines: forceUN}}, terms.VerbVeto, []string{"force"}, 0},
+		{"a red line, without a veto", "b", model.Party{Policy: &model.Policy{RedLines: forceUN}}, terms.VerbObject, nil, 0},
+		{"a red line that the text does not cross", "a", model.Party{Policy: &model.Policy{RedLines: [][]terms.Test{{hasChoice("force", "nato")}}}}, terms.VerbConsent, nil, 0},
+		{"only one of two tests of a red line holds", "a", model.Party{Policy: &model.Policy{RedLines: [][]terms.Test{{hasChoice("force", "un"), atLeast30Days}}}}, terms.VerbConsent, nil, 0},
+		{"a need that is not met", "b", model.Party{Policy: &model.Policy{Needs: [][]terms.Test{{atLeast30Days}}}}, terms.VerbSay, nil, 0},
+		{"a need that is met", "b", model.Party{Policy: &model.Policy{Needs: forceUN}}, terms.VerbConsent, nil, 0},
+		{"a red line is crossed, and a need is not met", "a", model.Party{Policy: &model.Policy{RedLines: forceUN, Needs: [][]terms.Test{{atLeast30Days}}}}, terms.VerbVeto, []string{"force"}, 0},
+		{"otherwise abstain", "b", model.Party{Policy: &model.Policy{Otherwise: model.AnswerAbstain}}, terms.VerbAbstain, nil, 0},
+		{"otherwise object", "b", model.Party{Policy: &model.Policy{Otherwise: model.AnswerObject}}, terms.VerbObject, nil, 0},
+		{"otherwise silence", "b", model.Party{Policy: &model.Policy{Otherwise: model.AnswerSilence}}, "", nil, 0},
+		{"score equal to the walk-away", "b", model.Party{Scores: scores, WalkAway: number(6), Policy: &model.Policy{}}, terms.VerbConsent, nil, 0},
+		{"score below the walk-away", "b", model.Party{Scores: scores, WalkAway: number(7), Policy: &model.Policy{}}, terms.VerbObject, nil, 0},
+		{"linear concession: accepts later", "b", model.Party{Scores: scores, WalkAway: number(2),
+			Policy: &model.Policy{Concession: &model.Concession{Exponent: 1}}}, "", nil, 10 * terms.Day},
+		{"fast concession: accepts after a day", "b", model.Party{Scores: scores, WalkAway: number(2),
+			Policy: &model.Policy{Concession: &model.Concession{Exponent: 9}}}, terms.VerbConsent, nil, 0},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := answerOf(t, c.capital, c.party)
@@ -119,7 +120,7 @@ func TestAnswers(t *testing.T) {
 
 func TestAnswersOnce(t *testing.T) {
 	s, state, move := newConference(t)
-	p := policy.New(s, &scenarios.Party{Capital: "b", Policy: &scenarios.Policy{}}, 1)
+	p := policy.New(s, &model.Party{Capital: "b", Policy: &model.Policy{}}, 1)
 	task := p.Tasks(state)[0]
 	move("b", terms.Move{Verb: terms.VerbObject, Plan: "deal"})
 	if left := p.Tasks(state); len(left) != 0 {
@@ -128,7 +129,7 @@ func TestAnswersOnce(t *testing.T) {
 	if r := p.Do(state, task, s.Start); r.Move != nil {
 		t.Errorf("b has objected, but its policy makes the move %+v", r.Move)
 	}
-	other := policy.New(s, &scenarios.Party{Capital: "p", Policy: &scenarios.Policy{}}, 1)
+	other := policy.New(s, &model.Party{Capital: "p", Policy: &model.Policy{}}, 1)
 	if tasks := other.Tasks(state); len(tasks) != 0 {
 		t.Errorf("p is not a member of the stage, but has the tasks %v", tasks)
 	}
@@ -137,7 +138,7 @@ func TestAnswersOnce(t *testing.T) {
 func TestJoin(t *testing.T) {
 	s, state, move := newConference(t)
 	value := terms.Quantity(terms.Int(3))
-	p := policy.New(s, &scenarios.Party{Capital: "p", Policy: &scenarios.Policy{Joins: []scenarios.Join{{Term: "troops", Others: 2, Value: &value}}}}, 1)
+	p := policy.New(s, &model.Party{Capital: "p", Policy: &model.Policy{Joins: []model.Join{{Term: "troops", Others: 2, Value: &value}}}}, 1)
 	move("a", terms.Move{Verb: terms.VerbPledge, Term: "troops"})
 	move("b", terms.Move{Verb: terms.VerbPledge, Term: "troops", If: &terms.Condition{Plan: "deal", Is: "adopted"}})
 	if tasks := p.Tasks(state); len(tasks) != 0 {
@@ -159,14 +160,14 @@ func TestJoin(t *testing.T) {
 
 // alphaAt returns how much of the demands a capital has given up at the time t: 0.5 is half.
 // This is alpha(t) in the formula in concession.go.
-func alphaAt(c *scenarios.Concession, t, period terms.Duration) float64 {
+func alphaAt(c *model.Concession, t, period terms.Duration) float64 {
 	return c.Initial + (1-c.Initial)*math.Pow(float64(t)/float64(period), 1/c.Exponent)
 }
 
 // TestConcession checks that TimeToReach returns the first minute at which alpha is high enough.
 func TestConcession(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		c := &scenarios.Concession{Exponent: rapid.Float64Range(0.05, 20).Draw(t, "beta"), Initial: rapid.Float64Range(0, 0.9).Draw(t, "kappa")}
+		c := &model.Concession{Exponent: rapid.Float64Range(0.05, 20).Draw(t, "beta"), Initial: rapid.Float64Range(0, 0.9).Draw(t, "kappa")}
 		period := terms.Duration(rapid.IntRange(60, 86400*365).Draw(t, "period"))
 		want := rapid.Float64Range(0, 1).Draw(t, "alpha")
 		at := policy.TimeToReach(c, want, period)
@@ -184,19 +185,19 @@ func TestDraw(t *testing.T) {
 		lo := terms.Duration(rapid.IntRange(0, 86400*30).Draw(t, "min"))
 		hi := lo + terms.Duration(rapid.IntRange(0, 86400*30).Draw(t, "more"))
 		seed := rapid.Int64().Draw(t, "seed")
-		d := policy.Draw(seed, scenarios.Span{Min: lo, Max: hi}, "a", "b")
-		if d < lo || d > hi || d != policy.Draw(seed, scenarios.Span{Min: lo, Max: hi}, "a", "b") {
+		d := policy.Draw(seed, model.Span{Min: lo, Max: hi}, "a", "b")
+		if d < lo || d > hi || d != policy.Draw(seed, model.Span{Min: lo, Max: hi}, "a", "b") {
 			t.Fatalf("Draw returned %s, want a duration from %s to %s, and the same one at the next call", d, lo, hi)
 		}
 	})
 	seen := map[terms.Duration]bool{}
 	for seed := range int64(100) {
-		seen[policy.Draw(seed, scenarios.Span{Min: 0, Max: terms.Day}, "x")] = true
+		seen[policy.Draw(seed, model.Span{Min: 0, Max: terms.Day}, "x")] = true
 	}
 	if len(seen) < 80 {
 		t.Errorf("100 seeds gave %d different durations, want at least 80", len(seen))
 	}
-	if policy.Draw(1, scenarios.Span{Max: terms.Day}, "ab", "c") == policy.Draw(1, scenarios.Span{Max: terms.Day}, "a", "bc") {
+	if policy.Draw(1, model.Span{Max: terms.Day}, "ab", "c") == policy.Draw(1, model.Span{Max: terms.Day}, "a", "bc") {
 		t.Error("Draw returned the same duration for the purpose “ab”, “c” as for the purpose “a”, “bc”, want two different durations")
 	}
 }
@@ -204,7 +205,7 @@ func TestDraw(t *testing.T) {
 // TestDrawStaysTheSame checks that Draw returns the same durations as earlier versions of Parley.
 // Otherwise nobody could repeat an old result.
 func TestDrawStaysTheSame(t *testing.T) {
-	day := scenarios.Span{Max: terms.Day}
+	day := model.Span{Max: terms.Day}
 	for seed, want := range map[int64]terms.Duration{1: 74520, -7: 52560, 1 << 40: 65880} {
 		if got := policy.Draw(seed, day, "kyiv", "truce v1 parties 1740927600"); got != want {
 			t.Errorf("seed %d: Draw returned %d seconds, want %d", seed, got, want)
@@ -214,26 +215,26 @@ func TestDrawStaysTheSame(t *testing.T) {
 
 func TestBestScore(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		var sheet []scenarios.Score
+		var sheet []model.Score
 		for range rapid.IntRange(0, 6).Draw(t, "lines") {
 			points := terms.Int(rapid.Int64Range(-9, 9).Draw(t, "points"))
 			if rapid.Bool().Draw(t, "bound") {
 				n := terms.Int(rapid.Int64Range(0, 9).Draw(t, "n"))
-				sheet = append(sheet, scenarios.Score{Term: "troops", Points: points,
+				sheet = append(sheet, model.Score{Term: "troops", Points: points,
 					Test: terms.Test{Term: "troops", Op: terms.OpAtLeast, Values: []terms.Value{terms.Quantity(n)}}})
 			} else {
 				option := rapid.SampledFrom([]string{"none", "un", "nato"}).Draw(t, "option")
-				duplicate := slices.ContainsFunc(sheet, func(s scenarios.Score) bool {
+				duplicate := slices.ContainsFunc(sheet, func(s model.Score) bool {
 					return s.Term == "force" && s.Test.Values[0].Choice == option
 				})
 				if !duplicate {
-					sheet = append(sheet, scenarios.Score{Term: "force", Points: points, Test: hasChoice("force", option)})
+					sheet = append(sheet, model.Score{Term: "force", Points: points, Test: hasChoice("force", option)})
 				}
 			}
 		}
 		for _, capital := range []string{"london", "paris"} {
 			points := terms.Int(rapid.Int64Range(-9, 9).Draw(t, "points for "+capital))
-			sheet = append(sheet, scenarios.Score{Term: "guarantors", Points: points,
+			sheet = append(sheet, model.Score{Term: "guarantors", Points: points,
 				Test: terms.Test{Term: "guarantors", Op: terms.OpIn, Values: []terms.Value{terms.Set(capital)}}})
 		}
 		text := []terms.Setting{

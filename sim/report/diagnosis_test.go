@@ -16,8 +16,8 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 const greets = `read -r l; echo '{"type":"hello","protocol":2}'; read -r l; `

@@ -15,6 +15,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/check"
 	"github.com/parley-sim/parley/sim/report"
@@ -28,17 +29,17 @@ func at(d terms.Duration) terms.Instant { return start.Add(d) }
 const hour, day = terms.Hour, terms.Day
 
 // truce returns the scenario of the runs in this file. Some runs change their copy of the scenario.
-func truce() *scenarios.Scenario {
+func truce() *model.Scenario {
 	all := terms.Rule{Kind: terms.RuleUnanimous}
 	accepted := terms.Rule{Kind: terms.RuleAll, Rules: []terms.Rule{
 		{Kind: terms.RuleConsentOf, Capitals: []string{"kyiv", "moscow"}},
 		{Kind: terms.RuleNoObjectionFrom, Capitals: []string{"washington"}},
 	}}
-	return &scenarios.Scenario{
+	return &model.Scenario{
 		ID: "one-month-truce", File: "one-month-truce.yaml",
 		Title: "A one-month truce in the air, at sea and on energy infrastructure",
 		About: "Paris puts a text to the parties. Watch which of its terms\nMoscow's veto cites, and what the amendment does to it.\n",
-		Start: start, Dating: scenarios.StartDate, Horizon: 30 * day, Seed: 1,
+		Start: start, Dating: model.StartDate, Horizon: 30 * day, Seed: 1,
 		Charter: terms.Charter{
 			Conference: "one-month-truce", Start: start,
 			Capitals: []terms.Capital{
@@ -56,7 +57,7 @@ func truce() *scenarios.Scenario {
 				{Name: "parties", Members: []string{"kyiv", "moscow", "washington"}, Rule: accepted, Window: 20 * day},
 			}}},
 		},
-		Plans: []scenarios.Plan{{ID: "truce", Draft: terms.Draft{Title: "The Paris text", Procedure: "plan"}}},
+		Plans: []model.Plan{{ID: "truce", Draft: terms.Draft{Title: "The Paris text", Procedure: "plan"}}},
 	}
 }
 
@@ -90,7 +91,7 @@ func allChecks() []check.Result {
 	return all
 }
 
-func newReport(s *scenarios.Scenario) *sim.Report {
+func newReport(s *model.Scenario) *sim.Report {
 	r := &sim.Report{
 		Scenario: s, Seed: 1, On: "virtual", EndedAt: at(7 * day), Checks: allChecks(),
 		Raft:     sim.RaftSummary{Voters: 5, Elections: 1, Commits: 14, Messages: 812, Leader: "london"},
@@ -154,7 +155,7 @@ func adopted() *report.Run {
 	r.Pledges = []terms.PledgeView{{Term: "force", Capital: "london", Counts: true},
 		{Term: "force", Capital: "paris", If: "washington consented to truce"}}
 	r.Findings = []sim.Finding{{Text: "truce is adopted within 10d", Held: true, Found: "truce is adopted after 5d",
-		Pos: scenarios.Position{Line: 61, Column: 5}}}
+		Pos: model.Position{Line: 61, Column: 5}}}
 	return newRun(r)
 }
 
@@ -186,7 +187,7 @@ func vetoed() *report.Run {
 
 func noQuorum() *report.Run {
 	r := newReport(truce())
-	cut := &scenarios.Fault{Kind: scenarios.FaultPartition, Sides: [][]string{{"london", "paris"}, {"kyiv"}, {"moscow", "washington"}}}
+	cut := &model.Fault{Kind: model.FaultPartition, Sides: [][]string{{"london", "paris"}, {"kyiv"}, {"moscow", "washington"}}}
 	waiting := truceMove(2*day, "kyiv", terms.VerbConsent)
 	waiting.Kind, waiting.Text = sim.ItemWaiting, "no quorum"
 	waiting.Move.Outcome = "unknown"
@@ -209,16 +210,16 @@ func noQuorum() *report.Run {
 
 func relayed() *report.Run {
 	r := newReport(truce())
-	cut := &scenarios.Fault{Kind: scenarios.FaultCut, Links: []scenarios.Link{{From: "kyiv", To: "washington"}, {From: "washington", To: "kyiv"}}}
-	slow := &scenarios.Fault{Kind: scenarios.FaultSlow, By: 250 * time.Millisecond, Links: []scenarios.Link{{From: "moscow", To: "kyiv"}}}
-	drop := &scenarios.Fault{Kind: scenarios.FaultDrop, Rate: 0.3, Links: []scenarios.Link{{From: "paris", To: "london"}, {From: "london", To: "paris"}}}
+	cut := &model.Fault{Kind: model.FaultCut, Links: []model.Link{{From: "kyiv", To: "washington"}, {From: "washington", To: "kyiv"}}}
+	slow := &model.Fault{Kind: model.FaultSlow, By: 250 * time.Millisecond, Links: []model.Link{{From: "moscow", To: "kyiv"}}}
+	drop := &model.Fault{Kind: model.FaultDrop, Rate: 0.3, Links: []model.Link{{From: "paris", To: "london"}, {From: "london", To: "paris"}}}
 	items := []sim.Item{
 		{Kind: sim.ItemFault, At: at(7 * hour), Fault: cut}, {Kind: sim.ItemFault, At: at(7 * hour), Fault: slow},
 		{Kind: sim.ItemFault, At: at(7 * hour), Fault: drop},
-		{Kind: sim.ItemFault, At: at(8 * hour), Fault: &scenarios.Fault{Kind: scenarios.FaultCrash, Capitals: []string{"london"}}},
+		{Kind: sim.ItemFault, At: at(8 * hour), Fault: &model.Fault{Kind: model.FaultCrash, Capitals: []string{"london"}}},
 		{Kind: sim.ItemElection, At: at(8 * hour), Capital: "washington", RaftTerm: 3},
 	}
-	heal := sim.Item{Kind: sim.ItemFault, At: at(9 * hour), Fault: &scenarios.Fault{Kind: scenarios.FaultHeal}}
+	heal := sim.Item{Kind: sim.ItemFault, At: at(9 * hour), Fault: &model.Fault{Kind: model.FaultHeal}}
 	consent := truceMove(8*hour, "kyiv", terms.VerbConsent)
 	consent.Move.Via, consent.Move.Leader = []string{"paris"}, "washington"
 	late := truceMove(3*day, "moscow", terms.VerbAbstain)

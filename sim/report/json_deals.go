@@ -5,10 +5,11 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/core/bargain"
 	"github.com/parley-sim/parley/sim/policy"
+	"github.com/parley-sim/parley/sim/policy/bargain"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // This file writes what bargaining has found as JSON.
@@ -31,19 +32,19 @@ type DealMap struct {
 const mapDeals = 1200
 
 // dealMap returns the map of a plan's deals, or nil if fewer than two capitals count points.
-func (w Words) dealMap(s *scenarios.Scenario, b bargained) *DealMap {
+func dealMap(w wording.Words, s *model.Scenario, b bargained) *DealMap {
 	parties := b.compared.Parties
 	if len(parties) < 2 {
 		return nil
 	}
 	number := func(n terms.Number) float64 { return float64(n) / float64(terms.One) }
 	points := func(text []terms.Setting) []float64 {
-		return listOf(parties, func(p *scenarios.Party) float64 { return number(policy.ScoreOf(p.Scores, text)) })
+		return listOf(parties, func(p *model.Party) float64 { return number(policy.ScoreOf(p.Scores, text)) })
 	}
 	texts, all := b.compared.Sample(mapDeals)
 	m := &DealMap{Accepted: [][]float64{}, Refused: [][]float64{}, Sampled: !all || !b.compared.Complete, Adopted: b.Outcome == terms.Adopted,
-		Parties:  listOf(parties, func(p *scenarios.Party) string { return w.Name(p.Capital) }),
-		WalkAway: listOf(parties, func(p *scenarios.Party) float64 { return number(walkAwayOf(p)) }),
+		Parties:  listOf(parties, func(p *model.Party) string { return w.Name(p.Capital) }),
+		WalkAway: listOf(parties, func(p *model.Party) float64 { return number(walkAwayOf(p)) }),
 		Path:     listOf(b.Versions, func(v bargain.Version) []float64 { return points(v.Text) })}
 	if b.compared.Nash != nil {
 		m.Nash = points(b.compared.Nash)

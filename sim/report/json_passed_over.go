@@ -2,7 +2,8 @@ package report
 
 import (
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // jsonPassedOver is the JSON of a veto holder without whose vote an adopted plan has passed a stage.
@@ -21,10 +22,10 @@ type jsonPastVeto struct {
 	Unchanged []string `json:"unchanged"`
 }
 
-func (w Words) passedOverObjects(p *account.Plan) (all []jsonPassedOver) {
+func passedOverObjects(w wording.Words, p *account.Plan) (all []jsonPassedOver) {
 	for _, x := range p.PassedOver {
 		o := jsonPassedOver{Capital: x.Answer.Capital, Closed: x.Closed, Caller: x.Caller, Away: x.Answer.Away}
-		o.Stage = only(w.hasSeveralStages(p.View), x.Answer.Stage)
+		o.Stage = wording.Only(w.HasSeveralStages(p.View), x.Answer.Stage)
 		if past := x.Vetoed; past != nil {
 			o.Vetoed = &jsonPastVeto{past.Plan, past.Version, list(past.Unchanged)}
 		}

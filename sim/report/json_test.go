@@ -68,7 +68,7 @@ func TestJSONKeyOrder(t *testing.T) {
 func TestStageInPlanJSON(t *testing.T) {
 	charter := &terms.Charter{Procedures: []terms.Procedure{{Name: "signing", Stages: make([]terms.Stage, 2)}}}
 	plan := terms.PlanView{ID: "truce", Version: 1, Outcome: terms.Open, Procedure: "signing", Stage: "1"}
-	got, err := json.Marshal(report.PlanJSON(charter, &plan))
+	got, err := json.Marshal(report.PlanJSONOfCharter(charter, &plan))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,8 +8,9 @@ import (
 
 	"github.com/jstemmer/go-junit-report/v2/junit"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // JUnit writes the runs as JUnit XML, with a test suite for each scenario and a test case for each
@@ -101,11 +102,11 @@ func suiteOf(run *Run) junit.Testsuite {
 		unknown = "unknown because of a technical failure"
 	}
 	if r.ProgramFailed() {
-		unknown = run.words().programEnded(r)
+		unknown = programEnded(run.words(), r)
 	}
 	for _, f := range run.findings() {
-		_, state := run.words().unfolded().Finding(r, f.index)
-		found := only(r.NoQuorum && !f.Settled || r.ProgramFailed(), unknown+"; ") + "found: "
+		_, state := run.words().Unfolded().Finding(r, f.index)
+		found := wording.Only(r.NoQuorum && !f.Settled || r.ProgramFailed(), unknown+"; ") + "found: "
 		add("expect", f.Text, run.statusOf(&f), found+state, d.of(&f)...) // a build server knows a test by its name, so this keeps the ids
 	}
 	if r.NoQuorum && len(r.Findings) == 0 || r.ProgramFailed() {
@@ -134,7 +135,7 @@ const causesInMessage = 3
 func resultWith(kind, detail string, causes, others []cause) *junit.Result {
 	result := &junit.Result{Type: kind, Message: firstLines(detail, 1), Data: text.Clean(detail)}
 	for _, c := range causes[:min(len(causes), causesInMessage)] {
-		result.Message = sentence(result.Message) + " " + c.Text
+		result.Message = wording.Sentence(result.Message) + " " + c.Text
 	}
 	if len(causes) > 0 {
 		result.Data += "\n" + causeLines(causes)

@@ -7,10 +7,11 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/core/raftlogs"
+	"github.com/parley-sim/parley/sim/observe/raftlogs"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // This file says whether the nodes of a LogView have the same log, and which are behind.
@@ -26,7 +27,7 @@ func (l *LogView) agreement() logAgreement {
 	if l.Ends == nil {
 		known.Logs = l.wholeLogs()
 	}
-	capitals := each(l.Nodes, func(n LogNode) string { return n.Capital })
+	capitals := wording.Each(l.Nodes, func(n LogNode) string { return n.Capital })
 	a := logAgreement{sim.FinalLogs(known.StandingsOf(capitals)), map[string]uint64{}}
 	if len(a.Behind) == 0 {
 		return a
@@ -56,14 +57,14 @@ func (t *logTable) writeAgreement(a logAgreement) {
 		return
 	}
 	t.Gap()
-	rows.Labelled(t.Page, "Logs", text.Plain, strings.Join(without(t.agreementClauses(a), []string{""}), "; "))
+	rows.Labelled(t.Page, "Logs", text.Plain, strings.Join(wording.Without(t.agreementClauses(a), []string{""}), "; "))
 }
 
 func (t *logTable) agreementClauses(a logAgreement) []string {
 	if len(a.Latest) == len(t.Nodes) {
 		return []string{allNodes(len(t.Nodes)) + " have the same log"}
 	}
-	clauses := t.Words.otherLogs(&a.FinalLogs, t.whoIsBehind(a))
+	clauses := otherLogs(t.Words, &a.FinalLogs, t.whoIsBehind(a))
 	if len(a.Latest) == 1 && len(a.Behind)+len(a.Conflicting) > 0 {
 		clauses = append(clauses, t.Words.WhoseAmid(a.Latest[0])+" log is the most up to date")
 	}
@@ -74,13 +75,13 @@ func (t *logTable) agreementClauses(a logAgreement) []string {
 func (t *logTable) whoIsBehind(a logAgreement) string {
 	lacks := func(n int) uint64 { return a.lacks[t.Nodes[n].Capital] }
 	name := func(n int) string {
-		reason := cmp.Or(only(t.Nodes[n].State == raftlogs.Down, " (down)"), only(t.Nodes[n].CutOff, " (cut-off)"))
-		return t.Words.nameAmid(t.Nodes[n].Capital) + text.Unbroken(reason)
+		reason := cmp.Or(wording.Only(t.Nodes[n].State == raftlogs.Down, " (down)"), wording.Only(t.Nodes[n].CutOff, " (cut-off)"))
+		return t.Words.NameAmid(t.Nodes[n].Capital) + text.Unbroken(reason)
 	}
 	var clauses []string
 	for _, nodes := range t.groups(func(m, n int) bool { return lacks(m) == lacks(n) }) {
 		verb, entries := " lack", "entry"
-		if len(nodes) == 1 && t.Words.are([]string{t.Nodes[nodes[0]].Capital}) != "are" {
+		if len(nodes) == 1 && t.Words.Are([]string{t.Nodes[nodes[0]].Capital}) != "are" {
 			verb = " lacks"
 		}
 		count := lacks(nodes[0])
@@ -88,7 +89,7 @@ func (t *logTable) whoIsBehind(a logAgreement) string {
 			entries = fmt.Sprint(count, " entries")
 		}
 		if count > 0 {
-			clauses = append(clauses, text.Join(each(nodes, name), "and")+verb+" the last "+entries)
+			clauses = append(clauses, text.Join(wording.Each(nodes, name), "and")+verb+" the last "+entries)
 		}
 	}
 	return strings.Join(clauses, "; ")

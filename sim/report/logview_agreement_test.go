@@ -9,9 +9,10 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
-	"github.com/parley-sim/parley/sim/internal/testing/grown"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/simtest/grown"
 )
 
 func TestTheLogSaysWhoIsBehind(t *testing.T) {
@@ -40,7 +41,7 @@ func TestTheLogSaysWhoIsBehind(t *testing.T) {
 	} {
 		l := logsOf("oslo", "kyiv", "rome", "bern")
 		change(l)
-		if got := report.Clean(l.Table(wideRows, 0)); !strings.Contains(got, want) {
+		if got := wording.Clean(l.Table(wideRows, 0)); !strings.Contains(got, want) {
 			t.Errorf("got  %s\nwant %s", got, want)
 		}
 	}

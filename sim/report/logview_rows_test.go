@@ -11,6 +11,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 func TestTheLogDeniesOnlyWhatCannotBeCommitted(t *testing.T) {
@@ -29,7 +30,7 @@ func TestTheLogDeniesOnlyWhatCannotBeCommitted(t *testing.T) {
 				n.Log, n.Read = node.Log{}, false
 			}
 		}
-		got := report.Clean(l.Table(report.Options{Width: 80}, 0))
+		got := wording.Clean(l.Table(report.Options{Width: 80}, 0))
 		if strings.Contains(got, "not in the record") != isDenied || !strings.Contains(got, "before index 10 are not shown") {
 			t.Errorf("%s: %s", others, got)
 		}
@@ -117,7 +118,7 @@ expect: [{leader: ann}]`)
 }
 
 func TestAnEntryBesideASnapshotIsNeitherCommittedNorOverwritten(t *testing.T) {
-	file, err := os.ReadFile("../../scenarios/lessons/13-the-snapshot-that-never-ends/start/loop.yaml")
+	file, err := os.ReadFile("../../cmd/internal/teaching/exercises/13-the-snapshot-that-never-ends/start/loop.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,23 +5,23 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // Machines returns what the machines of a run did. Nothing in it is a decision of the parties.
-func Machines(run *Run) []Line {
+func Machines(run *Run) []wording.Line {
 	run = run.complete()
-	r, w := run.Report, WordsIn(run.Scenario).inFileTimes(run.Report)
-	w.book.Know(run.known())
-	var lines []Line
+	r, w := run.Report, wording.WordsIn(run.Scenario).InFileTimes(run.Report)
+	w.Book.Know(run.known())
+	var lines []wording.Line
 	say := func(format string, args ...any) {
-		lines = append(lines, Line{Text: fmt.Sprintf(format, args...), Machine: true})
+		lines = append(lines, wording.Line{Text: fmt.Sprintf(format, args...), Machine: true})
 	}
 	hasLate := slices.ContainsFunc(r.Timeline, func(it sim.Item) bool { return it.Move != nil && it.Move.Late })
-	logged := only(r.Moves.Refused > 0 && !hasLate, " logged as") // the log also keeps the moves that the rules refuse
+	logged := wording.Only(r.Moves.Refused > 0 && !hasLate, " logged as") // the log also keeps the moves that the rules refuse
 	moves := fmt.Sprintf("%s recorded, %d%s refused", text.Count(r.Moves.Recorded, "move"), r.Moves.Refused, logged)
 	if r.On == string(sim.Direct) {
 		say("This run applied the rules directly, without nodes. %s.", moves)
@@ -42,15 +42,15 @@ func Machines(run *Run) []Line {
 		moves += fmt.Sprintf(". %s reached the leader through another node", text.Count(r.RelayedMoves, "move"))
 	}
 	all := len(run.Scenario.Charter.Capitals)
-	nodes := text.Count(all, "node") + only(r.Raft.Voters < all, fmt.Sprintf(" (%s)", text.Count(r.Raft.Voters, "Raft voter")))
+	nodes := text.Count(all, "node") + wording.Only(r.Raft.Voters < all, fmt.Sprintf(" (%s)", text.Count(r.Raft.Voters, "Raft voter")))
 	say("%s, %s%s in %.1f s of Raft time. At the end, %s.",
 		nodes, text.Count(r.Raft.Elections, "election"), messages, r.RaftTime.Seconds(), leader)
 	say("%s.", moves)
-	if slowest := w.slowest(r); slowest != nil {
+	if slowest := slowest(w, r); slowest != nil {
 		say("Slowest: %s.", strings.Join(slowest, ", "))
 	}
 	for _, x := range r.Waits {
-		if line := w.waited(&x); line != "" {
+		if line := w.Waited(&x); line != "" {
 			say("%s", line)
 		}
 	}
@@ -58,15 +58,15 @@ func Machines(run *Run) []Line {
 }
 
 // nodeNotes returns what a reader must know about the nodes of a run, and no row says.
-func nodeNotes(run *Run) (lines []Line) {
-	r, w := run.Report, WordsIn(run.Scenario).inFileTimes(run.Report)
+func nodeNotes(run *Run) (lines []wording.Line) {
+	r, w := run.Report, wording.WordsIn(run.Scenario).InFileTimes(run.Report)
 	say := func(format string, args ...any) {
-		lines = append(lines, Line{Text: fmt.Sprintf(format, args...), Machine: true})
+		lines = append(lines, wording.Line{Text: fmt.Sprintf(format, args...), Machine: true})
 	}
 	if r.NotPlayed > 0 {
 		say("Skipped %s because this run has no nodes. To inject faults, omit --on direct.", text.Count(r.NotPlayed, "fault"))
 	}
-	isTimeout := func(it sim.Item) bool { return isPlayedFault(&it, scenarios.FaultTimeout) }
+	isTimeout := func(it sim.Item) bool { return isPlayedFault(&it, model.FaultTimeout) }
 	if r.On == string(sim.Cluster) && slices.ContainsFunc(r.Timeline, isTimeout) {
 		say("On real processes, a timeout is played as a leadership transfer, which first brings the node up to date.")
 	}
@@ -83,16 +83,16 @@ func nodeNotes(run *Run) (lines []Line) {
 	if r.Unsettled > 0 {
 		say("Parley timed out %s waiting for Raft to settle, and continued with the script.", text.Count(r.Unsettled, "time"))
 	}
-	if moves := w.waitingMoves(r, ranOutOfTries); moves != "" {
+	if moves := waitingMoves(w, r, ranOutOfTries); moves != "" {
 		say("Parley gave up on %s after repeated message losses. Another seed may give a different result.", moves)
 	}
-	if moves := w.waitingMoves(r, isUnloggedByLeader); moves != "" {
+	if moves := waitingMoves(w, r, isUnloggedByLeader); moves != "" {
 		say(`No node stored %s, not even the leader that was cut off. `+
 			`To leave an uncommitted entry in its log, use "cut" with %s before the move, and isolate it afterwards.`,
 			moves, text.Unbroken(`"only: entries"`))
 	}
 	if r.NoQuorum || len(r.Voteless) > 0 {
-		say("%s", w.noQuorum(r))
+		say("%s", noQuorum(w, r))
 	}
 	if p := run.Replays; p != nil {
 		say("With the same seed: %s.", p)
@@ -103,13 +103,8 @@ func nodeNotes(run *Run) (lines []Line) {
 	return lines
 }
 
-// moveOf returns as much of a move that had to wait as names it.
-func moveOf(x *sim.Wait) *terms.Move {
-	return &terms.Move{Capital: x.Capital, Verb: x.Verb, Plan: x.Plan, Term: x.Term, Step: x.Step, Incident: x.Incident}
-}
-
 // noQuorum says why nothing could be recorded at the end of a run.
-func (w Words) noQuorum(r *sim.Report) string {
+func noQuorum(w wording.Words, r *sim.Report) string {
 	const technical = " This is a technical failure, not a political decision."
 	if len(r.Voteless) > 0 {
 		return "The run ended with too few Raft voters, so no more moves could be committed. Nodes still waiting to become voters: " +
@@ -129,18 +124,18 @@ func ranOutOfTries(m *sim.Played) bool {
 func isUnloggedByLeader(m *sim.Played) bool { return m.UnloggedByLeader && !m.Fate.HasEnded() }
 
 // waitingMoves names the moves that were not recorded at once, and that pass a test.
-func (w Words) waitingMoves(r *sim.Report, passes func(*sim.Played) bool) string {
+func waitingMoves(w wording.Words, r *sim.Report, passes func(*sim.Played) bool) string {
 	var moves []string
 	for _, it := range r.Timeline {
 		if m := it.Move; it.Kind == sim.ItemWaiting && passes(m) {
-			move := w.WhoseAmid(m.Capital) + " " + MoveNoun(&m.Move)
+			move := w.WhoseAmid(m.Capital) + " " + wording.MoveNoun(&m.Move)
 			if len(r.Plans) > 1 && m.Plan != "" {
 				move += " (" + w.ListedPlan(m.Plan) + ")"
 			}
 			moves = append(moves, move)
 		}
 	}
-	if len(moves) > mostNamed {
+	if len(moves) > wording.MostNamed {
 		return text.Count(len(moves), "move")
 	}
 	return text.Join(moves, "and")

@@ -5,11 +5,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/internal/rename"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // WithoutIDs returns copies of versions that [Run.For] has made, with ids that are made from the titles.
@@ -25,7 +27,7 @@ func WithoutIDs(versions ...*Run) []*Run {
 	return listOf(versions, func(v *Run) *Run { return v.renamed(table) })
 }
 
-// Reader returns the id of the capital for which a version is, or [scenarios.Everyone]. For other runs it returns "".
+// Reader returns the id of the capital for which a version is, or [model.Everyone]. For other runs it returns "".
 func Reader(version *Run) string { return version.party }
 
 func (r *Run) record() []terms.Entry {
@@ -37,9 +39,9 @@ func (r *Run) record() []terms.Entry {
 
 // content has the parts of a version from which the rest follows.
 type content struct {
-	Plans    []scenarios.Plan // first, so that their procedures get the first numbers
-	Moves    []terms.Move     // without the founding
-	Scenario *scenarios.Scenario
+	Plans    []model.Plan // first, so that their procedures get the first numbers
+	Moves    []terms.Move // without the founding
+	Scenario *model.Scenario
 	Timeline []sim.Item
 	Waits    []sim.Wait
 	Unheard  []sim.Unheard
@@ -106,7 +108,7 @@ func replayRenamed(old *sim.Report, table rename.Table) *sim.Report {
 			r.Timeline = append(r.Timeline, rename.Apply(table, it))
 		}
 	}
-	t := &retelling{words: WordsIn(old.Scenario), state: unsignedState(), report: &r}
+	t := &retelling{words: wording.WordsIn(old.Scenario), state: unsignedState(), report: &r}
 	for i := range old.Record {
 		e := &old.Record[i]
 		m := rename.Apply(table, e.Move)
@@ -146,10 +148,10 @@ func SenderIDs(version *Run) string {
 		if !shown.Hides(id) || isTitle || isUnquoted || version.isNeutral(id) {
 			continue
 		}
-		line := "\n  " + string(id.Kind) + only(title != "", " "+text.Quoted(title)) + ": " + text.OneLine(id.Name)
+		line := "\n  " + string(id.Kind) + wording.Only(title != "", " "+text.Quoted(title)) + ": " + text.OneLine(id.Name)
 		lines = append(lines, line)
 	}
 	slices.Sort(lines)
 	lines = slices.Compact(lines)
-	return only(lines != nil, "These ids may also be disclosed. Review them before sending."+strings.Join(lines, ""))
+	return wording.Only(lines != nil, "These ids may also be disclosed. Review them before sending."+strings.Join(lines, ""))
 }

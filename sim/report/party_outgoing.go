@@ -4,13 +4,14 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
-	"github.com/parley-sim/parley/sim/internal/analyst/tabled"
-	"github.com/parley-sim/parley/sim/internal/core/bargain"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/analyst/feasible"
+	"github.com/parley-sim/parley/sim/analyst/tabled"
+	"github.com/parley-sim/parley/sim/policy/bargain"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // Outgoing lists what a party's copy discloses. It is for the sender only, because it quotes what was withheld.
@@ -27,7 +28,7 @@ type senderFacts struct {
 	simulated []string      // the capitals that a policy or a program has played
 }
 
-func withPolicy(played *scenarios.Scenario) (capitals []string) {
+func withPolicy(played *model.Scenario) (capitals []string) {
 	if played == nil {
 		return nil
 	}
@@ -59,7 +60,7 @@ func OutgoingOf(version *Run) Outgoing {
 	if version.sender == nil {
 		return Outgoing{}
 	}
-	s, w := version.Scenario, WordsIn(version.Scenario)
+	s, w := version.Scenario, wording.WordsIn(version.Scenario)
 	moves, computed := version.outgoingMoves(w)
 	texts := tabled.FreeText(s, version.party, moves)
 	texts.Add("Caveat", tabled.Caveat(version.whole))
@@ -91,7 +92,7 @@ func OutgoingOf(version *Run) Outgoing {
 
 // outgoingMoves returns all moves of a copy without Parley's own comments, and those that were computed for others.
 // It also gives the record to w.
-func (r *Run) outgoingMoves(w Words) (all, computed []terms.Move) {
+func (r *Run) outgoingMoves(w wording.Words) (all, computed []terms.Move) {
 	if r.Report == nil {
 		return nil, nil
 	}
@@ -130,7 +131,7 @@ type outgoingCell struct {
 }
 
 // cellsOfOthers returns, by term, the values in the moves of anyone but the reader.
-func (r *Run) cellsOfOthers(w Words, moves []terms.Move) map[string][]outgoingCell {
+func (r *Run) cellsOfOthers(w wording.Words, moves []terms.Move) map[string][]outgoingCell {
 	all := map[string][]outgoingCell{}
 	add := func(term, words, author string) {
 		cells := all[term]

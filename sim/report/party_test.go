@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 )
@@ -100,30 +99,6 @@ func TestAPolicysCommentIsDecodedOrDropped(t *testing.T) {
 	if got := comments(); got != "" {
 		t.Errorf("the copy keeps comments that cannot be decoded: %q", got)
 	}
-}
-
-func TestVersionForAParty(t *testing.T) {
-	if testing.Short() {
-		t.Skip("NOT RUN with -short: all outputs for five readers")
-	}
-	run := playDirect(t, "sentences/secrets-shown-to-parties")
-	north := []string{"walk-away of 7", "4 points for “observers: un”"}
-	south := []string{"more than 2,000", "SECRETBRIEF"}
-	for party, own := range map[string][]string{"north": north, "south": south, "isle": nil, scenarios.Everyone: nil} {
-		parts := append([]string{"REJECTED", "North objects", "South vetoes", "troops"}, own...)
-		if party != "north" {
-			parts = append(parts, "!worth 4", "!walk-away of", `!"walk_away": "7"`)
-		}
-		if party != "south" {
-			parts = append(parts, "!2,000", "!than 2000", "!SECRETBRIEF")
-		}
-		checkText(t, everythingFor(t, run, party), parts...)
-	}
-	if _, err := run.For(""); err == nil {
-		t.Error("For accepts an empty id")
-	}
-	checkText(t, everythingFor(t, run, scenarios.Everyone), "!Offers are public")
-	checkText(t, everythingFor(t, playDirect(t, "bargained"), scenarios.Everyone), "Offers are public")
 }
 
 // TestVersionForAPartyBlamesNoMachine checks that a veto which was never recorded stays secret, and

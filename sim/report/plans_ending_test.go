@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 )
@@ -60,8 +60,8 @@ func TestTechnicalReasonWithoutMachines(t *testing.T) {
 	amend := sim.Wait{Capital: "paris", Verb: terms.VerbAmend, Plan: "truce", Since: at(3 * day), Until: at(30 * day)}
 	inTime := amend
 	inTime.Until, inTime.Ended = at(4*day), true
-	crash := sim.Item{Kind: sim.ItemFault, At: at(day), Fault: &scenarios.Fault{Kind: scenarios.FaultCrash, Capitals: []string{"moscow"}}}
-	restart := sim.Item{Kind: sim.ItemFault, At: at(2 * day), Fault: &scenarios.Fault{Kind: scenarios.FaultRestart, Capitals: []string{"moscow"}}}
+	crash := sim.Item{Kind: sim.ItemFault, At: at(day), Fault: &model.Fault{Kind: model.FaultCrash, Capitals: []string{"moscow"}}}
+	restart := sim.Item{Kind: sim.ItemFault, At: at(2 * day), Fault: &model.Fault{Kind: model.FaultRestart, Capitals: []string{"moscow"}}}
 	for _, c := range []struct {
 		name     string
 		waits    []sim.Wait

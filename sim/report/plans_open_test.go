@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // reportOf plays a file, and returns the run and its report without line breaks.
@@ -46,12 +47,12 @@ func TestOpenVoteSaysWhatItWaitsFor(t *testing.T) {
 
 func TestOpenVoteOnAClusterNamesTheCommand(t *testing.T) {
 	run, _ := reportOf(t, scriptedFile("rule: majority, veto: north", "at: 1d, consent: truce, by: north", ""))
-	words := report.WordsForCommands(&run.Scenario.Charter)
+	words := wording.WordsForCommands(&run.Scenario.Charter)
 	for i := range run.Report.Record {
 		words.Take(&run.Report.Record[i])
 	}
 	var out strings.Builder
-	if err := words.WriteVotes(&out, &run.Report.Plans[0], nil, report.Options{Width: 300}); err != nil {
+	if err := report.WriteVotes(words, &out, &run.Report.Plans[0], nil, report.Options{Width: 300}); err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []string{"waiting for South", `"parley call truce --as north"`} {
@@ -67,11 +68,11 @@ func TestPlanLineWaitsOnlyIfThePlanCanPass(t *testing.T) {
 		"veto":    "; cannot pass as the votes stand; no vote recorded from South",
 	} {
 		run, _ := reportOf(t, scriptedFile("rule: majority, veto: north", "at: 1d, "+verb+": truce, by: north", ""))
-		words := report.WordsForCommands(&run.Scenario.Charter)
+		words := wording.WordsForCommands(&run.Scenario.Charter)
 		for i := range run.Report.Record {
 			words.Take(&run.Report.Record[i])
 		}
-		if got := words.PlanLine(&run.Report.Plans[0]); !strings.HasSuffix(got, want) {
+		if got := report.PlanLine(words, &run.Report.Plans[0]); !strings.HasSuffix(got, want) {
 			t.Errorf("after a %s: got %q, want %q", verb, got, want)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 func TestARecordAloneGivesNoOldVetoAsAReason(t *testing.T) {
@@ -16,15 +17,15 @@ script:
   - {at: 1d, veto: truce, citing: zone, by: south}
   - {at: 2d, amend: truce, set: {zone: narrow}, by: north}
 `)
-	w, plan := report.WordsForCommands(&run.Scenario.Charter), &run.Report.Plans[0]
+	w, plan := wording.WordsForCommands(&run.Scenario.Charter), &run.Report.Plans[0]
 	for i := range run.Report.Record {
 		w.Take(&run.Report.Record[i])
 	}
 	const want = "No vote from South has been recorded for this version; earlier, it had vetoed version 1."
-	if got := w.Missing(w.Book().Plan(plan), []string{"south"}); got[0] != want {
+	if got := w.Missing(w.Book.Plan(plan), []string{"south"}); got[0] != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	if got := w.PlanLine(plan); !strings.HasSuffix(got, "; consents: 1 of 2; no vote counted from South") {
+	if got := report.PlanLine(w, plan); !strings.HasSuffix(got, "; consents: 1 of 2; no vote counted from South") {
 		t.Errorf("the line of status is %q", got)
 	}
 }

@@ -7,10 +7,11 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/bubble"
-	"github.com/parley-sim/parley/sim/internal/testing/golden"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/golden"
 )
 
 func TestGolden(t *testing.T) {
@@ -72,7 +73,7 @@ func TestStuckRun(t *testing.T) {
 // in real time, a move can be recorded later in a replay.
 func TestDifferentReplays(t *testing.T) {
 	replays := &report.Replays{Count: 2, RecordHashes: 2, SameRecord: 1}
-	lines := report.Machines(&report.Run{Scenario: &scenarios.Scenario{}, Report: &sim.Report{}, Replays: replays})
+	lines := report.Machines(&report.Run{Scenario: &model.Scenario{}, Report: &sim.Report{}, Replays: replays})
 	if got := lines[len(lines)-1]; !got.Machine || !strings.Contains(got.Text, "The seed does not control") {
 		t.Errorf("the last line about the nodes is %+v, want one that says what the seed does not control", got)
 	}

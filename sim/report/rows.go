@@ -4,13 +4,14 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/core/deadline"
-	"github.com/parley-sim/parley/sim/internal/core/outages"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/internal/deadline"
+	"github.com/parley-sim/parley/sim/observe/outages"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // runTeller adds to the rows of a record what only a run knows: its faults, and the fates of its moves.
@@ -48,13 +49,13 @@ func (t *runTeller) item(it *sim.Item) (all []rows.Row) {
 	case it.Move != nil:
 		all = []rows.Row{t.waitingRow(it)}
 	default:
-		all = []rows.Row{{Kind: rows.Nodes, At: t.at(it.At), What: t.ofNodes(it), Look: lookOfNodes(it)}}
+		all = []rows.Row{{Kind: rows.Nodes, At: t.at(it.At), What: ofNodes(t.teller.Timeline.Words, it), Look: lookOfNodes(it)}}
 		if t.endsWithoutRepair(it) {
-			all[0].What += " (until " + t.since(it.Until) + ")"
+			all[0].What += " (until " + t.Since(it.Until) + ")"
 		}
 		all[0].Hint = t.hints.take(it.Pos, "")
 		if it.Kind == sim.ItemElection {
-			all[0].Elected = t.elected(it)
+			all[0].Elected = elected(t.teller.Timeline.Words, it)
 		}
 		if it.Kind == sim.ItemUnsettled {
 			if t.toldUnsettled {
@@ -130,15 +131,15 @@ func (t *runTeller) landed(it *sim.Item) (all []rows.Row) {
 	row.Plain = row.What
 	row.Hint = t.hints.take(m.Pos, m.Capital)
 	if t.run.byPolicy(it) && !m.Fate.Stalled {
-		row.Bargain = rows.Draft{Plan: t.handle(m.Plan), Version: len(t.texts[m.Plan])}
+		row.Bargain = rows.Draft{Plan: t.Handle(m.Plan), Version: len(t.Texts[m.Plan])}
 	}
 	if i := slices.IndexFunc(t.waiting, func(x *sim.Played) bool { return isSameMove(x, m) }); i >= 0 {
 		t.waiting, row.Many = slices.Delete(t.waiting, i, i+1), ""
-		row.What += only(m.Fate.Due < it.At, " "+t.scheduled(m))
-		row.What += only(it.CommittedAt != 0, " (not committed until "+t.since(it.CommittedAt)+")")
+		row.What += wording.Only(m.Fate.Due < it.At, " "+t.scheduled(m))
+		row.What += wording.Only(it.CommittedAt != 0, " (not committed until "+t.Since(it.CommittedAt)+")")
 	}
 	if len(m.Via) > 0 && !t.run.NoMachines {
-		row.What, row.Many = row.What+t.forwarded(m), ""
+		row.What, row.Many = row.What+t.Forwarded(m), ""
 	}
 	return all
 }
@@ -152,7 +153,7 @@ func isSameMove(a, b *sim.Played) bool {
 // waitingRow words a move that is due, and has no result for now.
 func (t *runTeller) waitingRow(it *sim.Item) rows.Row {
 	m := it.Move
-	noun := t.noun(&m.Move, t.Plan)
+	noun := t.Noun(&m.Move, t.Plan)
 	row := rows.Row{At: t.at(it.At), Mark: "waits", Who: t.Name(m.Capital), Look: text.Unsure}
 	row.Short, row.Fate = ShortVerb(&m.Move), fateWaits
 	row.IsNoun = it.Kind == sim.ItemDropped || it.Held || isOnlyDue(m)
@@ -165,8 +166,8 @@ func (t *runTeller) waitingRow(it *sim.Item) rows.Row {
 		doubt := " got no response, and cannot tell yet whether the move was committed: "
 		return rows.Row{Kind: rows.Nodes, At: row.At, What: "Raft: " + row.Who + doubt + it.Text}
 	case it.Held:
-		row.What, row.IsHeld = noun+" "+t.whyHeld("is waiting", m.Fate.Awaited), true
-	case isInDoubt(it, t.run.Report.Timeline):
+		row.What, row.IsHeld = noun+" "+t.WhyHeld("is waiting", m.Fate.Awaited), true
+	case wording.IsInDoubt(it, t.run.Report.Timeline):
 		row.What = t.attempted(m) + ", but " + it.Text
 		row.Effects = []rows.Effect{{Text: row.Who + " cannot tell yet whether it was committed", Look: text.Unsure}}
 	case m.GivenUp || isOnlyDue(m):
@@ -188,21 +189,21 @@ func isOnlyDue(m *sim.Played) bool { return m.Verb == terms.VerbSay || m.Unseen 
 // attempted words a move that is on its way. The row with its result has the rest.
 func (t *teller) attempted(m *sim.Played) string {
 	if isOnlyDue(m) {
-		return t.noun(&m.Move, t.Plan) + " is due"
+		return t.Noun(&m.Move, t.Plan) + " is due"
 	}
 	bare := terms.Move{Capital: m.Capital, Verb: m.Verb, Plan: m.Plan, Term: m.Term, Step: m.Step, Incident: m.Incident}
-	return t.said(&bare, min(m.Version, len(t.texts[m.Plan])), false, false).What
+	return t.said(&bare, min(m.Version, len(t.Texts[m.Plan])), false, false).What
 }
 
 // queued words a move that its capital has made, and that its node will submit when it can.
 func (t *teller) queued(m *sim.Played) string {
-	version := min(m.Version, len(t.texts[m.Plan]))
-	return t.noun(&m.Move, func(string) string { return t.draftIn(&m.Move, version, false) }) + " is queued"
+	version := min(m.Version, len(t.Texts[m.Plan]))
+	return t.Noun(&m.Move, func(string) string { return t.draftIn(&m.Move, version, false) }) + " is queued"
 }
 
 // scheduled says when a late move was due.
 func (t *teller) scheduled(m *sim.Played) string {
-	return text.Unbroken("(scheduled for " + t.since(m.Fate.Due) + ")")
+	return text.Unbroken("(scheduled for " + t.Since(m.Fate.Due) + ")")
 }
 
 var fateMarks = map[sim.FateKind]string{sim.FateLost: "lost", sim.FateNotMade: "never", sim.FateUnknown: "?"}
@@ -217,7 +218,7 @@ func (t *runTeller) unended() (all []rows.Row) {
 	for _, m := range t.waiting {
 		row := rows.Row{At: rows.When{Time: "end"}, Mark: fateMarks[m.Fate.Is], Who: t.Name(m.Capital), Look: text.Unsure}
 		row.IsNoun = true
-		row.What = t.noun(&m.Move, t.Plan) + " " + t.scheduled(m) + ends[m.Fate.Is]
+		row.What = t.Noun(&m.Move, t.Plan) + " " + t.scheduled(m) + ends[m.Fate.Is]
 		row.Details = t.tabled(&terms.Entry{Move: m.Move, Result: terms.Result{Refused: true}}, nil)
 		row.Hint = t.hints.take(m.Pos, m.Capital)
 		all = append(all, row)
@@ -230,16 +231,16 @@ func (t *teller) stillWaiting(events []terms.Event) string {
 	var moves, capitals []string
 	for _, m := range t.waiting {
 		if deadline.Missed(&m.Move, m.Fate.Due, events) != nil {
-			moves = append(moves, t.WhoseAmid(m.Capital)+" "+MoveNoun(&m.Move))
-			capitals = append(capitals, without([]string{m.Capital}, capitals)...)
+			moves = append(moves, t.WhoseAmid(m.Capital)+" "+wording.MoveNoun(&m.Move))
+			capitals = append(capitals, wording.Without([]string{m.Capital}, capitals)...)
 		}
 	}
 	hasTwins := len(slices.Compact(slices.Sorted(slices.Values(moves)))) < len(moves)
-	if len(moves) > mostNamed || hasTwins {
-		return fmt.Sprintf("; %d moves from %s are still pending", len(moves), t.listAmid(capitals))
+	if len(moves) > wording.MostNamed || hasTwins {
+		return fmt.Sprintf("; %d moves from %s are still pending", len(moves), t.ListAmid(capitals))
 	}
 	if len(moves) == 1 {
 		return "; " + moves[0] + " is still pending"
 	}
-	return only(moves != nil, "; "+text.Join(moves, "and")+" are still pending")
+	return wording.Only(moves != nil, "; "+text.Join(moves, "and")+" are still pending")
 }

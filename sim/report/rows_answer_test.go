@@ -7,6 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // answerToConsent returns the answer to the second consent of three, after change has altered its entry.
@@ -22,7 +23,7 @@ script:
 `)).Report
 	last := slices.IndexFunc(r.Record, func(e terms.Entry) bool { return e.Move.Verb == terms.VerbConsent })
 	change(&r.Record[last])
-	return report.WordsIn(r.Scenario).Answer("ANSWER:", r.Record[:last+1], wideRows)
+	return report.Answer(wording.WordsIn(r.Scenario), "ANSWER:", r.Record[:last+1], wideRows)
 }
 
 func TestAnAnswerSaysOnceWhomTheVoteWaitsFor(t *testing.T) {

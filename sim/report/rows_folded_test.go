@@ -8,8 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // course is a way for a plan to go: the steps after its proposal, and a pattern for its result.
@@ -120,7 +121,7 @@ func TestFoldedResultsOfARedactedCopyNameNoFault(t *testing.T) {
 
 func TestPrintedTermsAreInTheOrderOfTheirNumbers(t *testing.T) {
 	run := play(t, parse(t, longTalks(slices.Repeat(courses[:1], 11))))
-	table := report.WordsFor(run.Report).TermsInForce(run.Report.Plans)
+	table := wording.WordsFor(run.Report).TermsInForce(run.Report.Plans)
 	if got := table.Text(report.Options{}); !regexp.MustCompile(`item.9 .*\n.*item.10 `).MatchString(got) {
 		t.Errorf("item-10 does not follow item-9:\n%s", got)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // TestRecordOfAdoptedPlan checks the words for moves about a plan. After the plan is adopted, a
@@ -13,7 +14,7 @@ import (
 func TestRecordOfAdoptedPlan(t *testing.T) {
 	r := playDirect(t, "agreements").Report
 	var b strings.Builder
-	write := report.RecordWriter(&b, &r.Scenario.Charter, report.Options{})
+	write := report.RecordWriterOfCharter(&b, &r.Scenario.Charter, report.Options{})
 	for i := range r.Record {
 		if err := write(&r.Record[i]); err != nil {
 			t.Fatal(err)
@@ -41,8 +42,8 @@ func afterExpulsion(t *testing.T, procedure string) (record, plan string) {
 	file := scriptedFile(procedure, "at: 1d, consent: truce, by: south", "")
 	s := playWritten(t, strings.Replace(file, "south, isle]", "south, isle, lake]", 1), false).Scenario
 	var rows, votes strings.Builder
-	state, words := terms.New(terms.Options{NoHashes: true}), report.WordsForCommands(&s.Charter)
-	write := report.RecordWriter(&rows, &s.Charter, report.Options{})
+	state, words := terms.New(terms.Options{NoHashes: true}), wording.WordsForCommands(&s.Charter)
+	write := report.RecordWriterOfCharter(&rows, &s.Charter, report.Options{})
 	for _, m := range []terms.Move{
 		{Verb: terms.VerbCharter, Charter: &s.Charter},
 		{Capital: "isle", Number: 1, Verb: terms.VerbPropose, Plan: "truce", Draft: &s.Plans[0].Draft},
@@ -59,7 +60,7 @@ func afterExpulsion(t *testing.T, procedure string) (record, plan string) {
 		}
 	}
 	v, _ := state.Plan("truce")
-	if err := words.WriteVotes(&votes, &v, nil, report.Options{}); err != nil {
+	if err := report.WriteVotes(words, &votes, &v, nil, report.Options{}); err != nil {
 		t.Fatal(err)
 	}
 	return strings.Join(strings.Fields(rows.String()), " "), strings.Join(strings.Fields(votes.String()), " ")

@@ -6,10 +6,11 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // This file finds the rounds of a repeated proposal that went alike. A party's copy has no positions in the
@@ -18,8 +19,8 @@ import (
 // round is what the timeline has about one proposed plan.
 type round struct {
 	plan  string
-	pos   scenarios.Position // of the step that proposed the plan
-	spell int                // how many rows about nodes precede the proposal
+	pos   model.Position // of the step that proposed the plan
+	spell int            // how many rows about nodes precede the proposal
 	moves []roundMove
 
 	course     []string // its moves and events without their times, to compare rounds; sorted at the end
@@ -103,7 +104,7 @@ func (f *roundFinder) takeItem(it *sim.Item) {
 // takeMoveOf notes the move of the next row, which is about some plans.
 func (f *roundFinder) takeMoveOf(row *rows.Row, it *sim.Item, plans []string) {
 	m, r := it.Move, f.roundOf(it.Move.Plan)
-	changesOthers := len(without(plans, []string{m.Plan})) > 0
+	changesOthers := len(wording.Without(plans, []string{m.Plan})) > 0
 	if changesOthers || row.Hint != "" || !isRoutine(m) || !f.isPunctual(it) {
 		for _, plan := range plans {
 			f.roundOf(plan).needsRows = true
@@ -121,7 +122,7 @@ func (f *roundFinder) takeMoveOf(row *rows.Row, it *sim.Item, plans []string) {
 
 // isRoutine reports whether a move is part of a vote, and its noun tells enough of it.
 func isRoutine(m *sim.Played) bool {
-	isOfVote := makesText(&m.Move) || m.IsAnswer() || m.Verb == terms.VerbCall || m.Verb == terms.VerbLift
+	isOfVote := wording.MakesText(&m.Move) || m.IsAnswer() || m.Verb == terms.VerbCall || m.Verb == terms.VerbLift
 	hasWeight := m.Fate.Is == sim.FateCounted || m.Verb == terms.VerbConsent // a second consent does no harm
 	return isOfVote && hasWeight && m.If == nil && m.Outcome == "recorded"
 }
@@ -142,8 +143,8 @@ func (f *roundFinder) takeEventOf(row *rows.Row, e *terms.Event) {
 	case terms.EventStageOpened, terms.EventVersion, terms.EventVetoKept, terms.EventVetoCleared, terms.EventJoined:
 	case terms.EventStagePassed:
 		if e.Tally != nil {
-			silent := account.Who(f.book.Closed(e).Answers, account.Answer.BySilence)
-			r.silent = append(r.silent, without(silent, r.silent)...)
+			silent := account.Who(f.Book.Closed(e).Answers, account.Answer.BySilence)
+			r.silent = append(r.silent, wording.Without(silent, r.silent)...)
 		}
 	case terms.EventDecided:
 		r.adoptedAt, r.yes = e.Time, row.Yes

@@ -4,9 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // This file words the row that a series of rounds shares.
@@ -71,19 +72,19 @@ func (f *roundFinder) sharedRow(series []*round) rows.Row {
 	for _, r := range series {
 		adoptedAt, expiredAt = max(adoptedAt, r.adoptedAt), max(expiredAt, r.expiredAt)
 	}
-	ending := "the last is adopted on " + text.Unbroken(f.since(adoptedAt))
+	ending := "the last is adopted on " + text.Unbroken(f.Since(adoptedAt))
 	if first.hasExpired {
 		row.What += ", and later expire"
-		ending += ", and the last expires on " + text.Unbroken(f.since(expiredAt))
+		ending += ", and the last expires on " + text.Unbroken(f.Since(expiredAt))
 	}
 	for _, m := range first.moves {
-		if makesText(&m.Move) {
+		if wording.MakesText(&m.Move) {
 			row.Details = append(row.Details, f.table[m.row].Details...)
 		}
 	}
 	row.Details = append(row.Details, "in each: "+f.movesOf(first))
 	if first.silent != nil {
-		row.Effects = []rows.Effect{{Text: "silence counts as consent for " + f.listAmid(first.silent)}}
+		row.Effects = []rows.Effect{{Text: "silence counts as consent for " + f.ListAmid(first.silent)}}
 	}
 	row.Effects = append(row.Effects, rows.Effect{Text: ending})
 	return row
@@ -101,6 +102,8 @@ func (f *roundFinder) movesOf(r *round) string {
 			capitals[m.Verb] = append(capitals[m.Verb], m.Capital)
 		}
 	}
-	byWhom := func(v terms.Verb) string { return MoveNoun(&terms.Move{Verb: v}) + " by " + f.listAmid(capitals[v]) }
-	return strings.Join(each(verbs, byWhom), "; ")
+	byWhom := func(v terms.Verb) string {
+		return wording.MoveNoun(&terms.Move{Verb: v}) + " by " + f.ListAmid(capitals[v])
+	}
+	return strings.Join(wording.Each(verbs, byWhom), "; ")
 }

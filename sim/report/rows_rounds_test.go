@@ -12,10 +12,11 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // randomStream returns a file with one or two repeated proposals, their votes, and faults.
@@ -185,7 +186,7 @@ func checkMoves(t *testing.T, run *report.Run, plan, row string) {
 		if it.Kind != sim.ItemMove || m.Outcome != "recorded" || m.Fate.Due != it.At {
 			t.Errorf("%s has a delayed or refused move, but the row %q", plan, row)
 		}
-		made = append(made, report.MoveNoun(&m.Move)+" "+strings.ToUpper(m.Capital))
+		made = append(made, wording.MoveNoun(&m.Move)+" "+strings.ToUpper(m.Capital))
 	}
 	for _, part := range regexp.MustCompile(`(\w+) by ([^;]+)`).FindAllStringSubmatch(row, -1) {
 		for _, name := range regexp.MustCompile(`[ABC]`).FindAllString(part[2], -1) {
@@ -217,7 +218,7 @@ func TestAFaultDividesTheSharedRows(t *testing.T) {
 // A shared row would tell a party how the file is written, and where faults fell.
 func TestTheStoryAndAPartysCopyHaveEveryRound(t *testing.T) {
 	run := playStream(t, streamWithCrash)
-	version, err := run.For(scenarios.Everyone)
+	version, err := run.For(model.Everyone)
 	if err != nil {
 		t.Fatal(err)
 	}

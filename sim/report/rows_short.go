@@ -5,10 +5,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // This file has the short forms of a row, for the labels of a picture. Each keeps the verb and the fate.
@@ -34,12 +35,12 @@ var shortFates = map[sim.FateKind]string{
 	sim.FateLost: "lost", sim.FateNotMade: "not made", sim.FateUnknown: "result unknown",
 }
 
-// ShortVerb says what a move does: "consents". Like [Words.Book], it is for Parley's own packages.
+// ShortVerb says what a move does: "consents". Like [wording.Words.Book], it is for Parley's own packages.
 func ShortVerb(m *terms.Move) string {
 	switch {
-	case changesVoters(m) && m.Verb == terms.VerbAdmit:
+	case wording.ChangesVoters(m) && m.Verb == terms.VerbAdmit:
 		return "agrees to add a voter"
-	case changesVoters(m):
+	case wording.ChangesVoters(m):
 		return "agrees to remove a voter"
 	case m.Verb == terms.VerbObject && m.Step != "":
 		return "says not done"
@@ -52,7 +53,7 @@ func ShortVerb(m *terms.Move) string {
 }
 
 func isUnverified(e terms.Event) bool {
-	return e.Kind == terms.EventViolation && factsOf(&e).Accuser != ""
+	return e.Kind == terms.EventViolation && wording.FactsOf(&e).Accuser != ""
 }
 
 // fateOfCounted qualifies a move that the rules took. Call it before its events are told.
@@ -60,21 +61,21 @@ func (t *teller) fateOfCounted(m *terms.Move, events []terms.Event) string {
 	if slices.ContainsFunc(events, isUnverified) {
 		return "unverified"
 	}
-	return only(m.IsAnswer() && m.Verb != terms.VerbConsent && t.adopted[m.Plan], "after the vote")
+	return wording.Only(m.IsAnswer() && m.Verb != terms.VerbConsent && t.Adopted[m.Plan], "after the vote")
 }
 
 // labels returns the short forms of a move's row, the longest first.
-func (w Words) labels(m *sim.Played, row *rows.Row) []string {
+func labels(w wording.Words, m *sim.Played, row *rows.Row) []string {
 	if row.IsNoun && row.Fate != "" { // the party has not acted yet
-		label := MoveNoun(&m.Move) + " " + row.Fate
+		label := wording.MoveNoun(&m.Move) + " " + row.Fate
 		if a := m.Fate.Awaited; row.IsHeld && row.Fate == fateWaits && a != nil && a.Verb != "" {
-			return []string{label + " for " + w.WhoseAmid(a.Capital) + " " + MoveNoun(&terms.Move{Verb: a.Verb}), label}
+			return []string{label + " for " + w.WhoseAmid(a.Capital) + " " + wording.MoveNoun(&terms.Move{Verb: a.Verb}), label}
 		}
 		return []string{label}
 	}
-	forms := []string{w.withSubject(m, row), row.Short + only(m.If != nil, " if …")}
-	fate := only(row.Fate != "", ", "+row.Fate)
-	labels := each(without(forms, []string{""}), func(form string) string { return text.OneLine(form + fate) })
+	forms := []string{withSubject(w, m, row), row.Short + wording.Only(m.If != nil, " if …")}
+	fate := wording.Only(row.Fate != "", ", "+row.Fate)
+	labels := wording.Each(wording.Without(forms, []string{""}), func(form string) string { return text.OneLine(form + fate) })
 	if row.Fate == fateOldVersion {
 		labels = append(labels, row.Short+", "+fateRefused)
 	}
@@ -82,7 +83,7 @@ func (w Words) labels(m *sim.Played, row *rows.Row) []string {
 }
 
 // withSubject says what a move is about. It returns "" if the picture has that in the rows of the terms.
-func (w Words) withSubject(m *sim.Played, row *rows.Row) string {
+func withSubject(w wording.Words, m *sim.Played, row *rows.Row) string {
 	const longestQuote = 100
 	switch verb, isRecorded := row.Short, m.Outcome == "recorded"; {
 	case len(m.Set) > 0 && !isRecorded:
@@ -90,7 +91,7 @@ func (w Words) withSubject(m *sim.Played, row *rows.Row) string {
 	case m.If != nil:
 		return verb + " if " + w.Condition(*m.If)
 	case m.Verb == terms.VerbSay && !m.Policy:
-		return only(len(m.Text) < longestQuote, "says: "+text.Quoted(m.Text))
+		return wording.Only(len(m.Text) < longestQuote, "says: "+text.Quoted(m.Text))
 	case m.Verb == terms.VerbSay && len(row.Details) == 1: // why a policy withholds its consent
 		return verb + " (" + row.Details[0] + ")"
 	case len(m.Citing) > 0 && (m.Verb != terms.VerbVeto || !isRecorded):
@@ -100,16 +101,16 @@ func (w Words) withSubject(m *sim.Played, row *rows.Row) string {
 	case m.Verb == terms.VerbReport: // with a name, the room for a label would decide which side stands accused
 		return verb + " a violation"
 	}
-	return only(len(m.Via) > 0 && row.Fate == "", row.Short+" via "+w.Amid(m.Via))
+	return wording.Only(len(m.Via) > 0 && row.Fate == "", row.Short+" via "+w.Amid(m.Via))
 }
 
 // OnBar words a violation or an extension for the bar of its plan: in full, and as labels, the longest first.
-// Like [Words.Book], it is for Parley's own packages.
-func (w Words) OnBar(e *terms.Event) (long string, labels []string) {
+// Like [wording.Words.Book], it is for Parley's own packages.
+func OnBar(w wording.Words, e *terms.Event) (long string, labels []string) {
 	if e.Kind == terms.EventExtended {
-		return text.OneLine(w.extension(e)), []string{text.OneLine("extended until " + w.until(e.Until)), "extended"}
+		return text.OneLine(extension(w, e)), []string{text.OneLine("extended until " + w.Until(e.Until)), "extended"}
 	}
-	fate := only(isUnverified(*e), "unverified")
-	labels = []string{"violation" + only(fate != "", ", "+fate), cmp.Or(fate, "violation")}
-	return text.OneLine(w.violation(e)), labels
+	fate := wording.Only(isUnverified(*e), "unverified")
+	labels = []string{"violation" + wording.Only(fate != "", ", "+fate), cmp.Or(fate, "violation")}
+	return text.OneLine(w.ViolationCount(e)), labels
 }

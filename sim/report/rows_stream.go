@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
-	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // Stream words a run like [Text], but while it is under way, and so folds no moves. It serves the parley command.
@@ -34,7 +34,7 @@ func NewStream(r *sim.Report, o Options) *Stream {
 	run := &Run{Scenario: r.Scenario, Seed: r.Seed, On: r.On, Report: r}
 	s := &Stream{options: o, run: run, teller: newRunTeller(run)}
 	capitals := r.Scenario.Charter.Capitals
-	end := s.teller.timeCell(r.Scenario.End() + 1)
+	end := s.teller.TimeCell(r.Scenario.End() + 1)
 	widest := rows.Row{At: end, Mark: "waits", Yes: fmt.Sprintf("%d/%[1]d", len(capitals))}
 	samples := []rows.Row{widest}
 	for _, c := range capitals {
@@ -45,11 +45,11 @@ func NewStream(r *sim.Report, o Options) *Stream {
 }
 
 // Time writes a time as the words of a row have it.
-func (s *Stream) Time(at terms.Instant) string { return text.OneLine(s.teller.since(at)) }
+func (s *Stream) Time(at terms.Instant) string { return text.OneLine(s.teller.Since(at)) }
 
 func (s *Stream) page() *page {
 	s.run.Scenario = s.run.Report.Scenario // it can have got a step
-	return newPage(s.options, s.run.words().forRows())
+	return newPage(s.options, forRows(s.run.words()))
 }
 
 // Head returns what stands above the rows. The caller's own lines, which end with an empty one, precede the headings.

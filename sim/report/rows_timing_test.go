@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/core/rafttime"
+	"github.com/parley-sim/parley/sim/observe/raftlogs"
 	"github.com/parley-sim/parley/sim/report"
 )
 
@@ -20,7 +20,7 @@ const (
 
 func TestEachViewShowsTheTimesOfARun(t *testing.T) {
 	run := playOnMachines(t, threeNodesAnd+racesACrash)
-	failover, commit := rafttime.Seconds(run.Report.Failovers[0].Took), rafttime.Seconds(run.Report.Commits[0].Took)
+	failover, commit := raftlogs.Seconds(run.Report.Failovers[0].Took), raftlogs.Seconds(run.Report.Commits[0].Took)
 	both := "failover " + failover + " · commit " + commit + " (C's statement)"
 	const clock = "in Raft time, with an election timeout of 1 s; a cluster's is 550 ms"
 	wide := report.Options{Width: 200}

@@ -3,8 +3,8 @@ package report_test
 import (
 	"testing"
 
-	"github.com/parley-sim/parley/sim/internal/testing/golden"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/golden"
 )
 
 // TestCalendar compares a report with a golden file. Its duty is missed for weeks, but the timeline

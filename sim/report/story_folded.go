@@ -3,11 +3,12 @@ package report
 import (
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
-	"github.com/parley-sim/parley/sim/internal/explain/overview"
-	"github.com/parley-sim/parley/sim/internal/explain/surprise"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/explain/overview"
+	"github.com/parley-sim/parley/sim/explain/surprise"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // This file folds the last line, the causes and the failed expectations of a run with many plans.
@@ -29,8 +30,8 @@ func endingKindOf(p *account.Plan) endingKind {
 
 // countedPlans returns the groups of plans that are too large to tell each plan's ending.
 func (d *diagnosis) countedPlans() [][]*account.Plan {
-	isTold := func(alike []*account.Plan) bool { return d.run.Verbose || len(alike) <= mostUnfolded }
-	return slices.DeleteFunc(groupBy(d.accounts(), endingKindOf), isTold)
+	isTold := func(alike []*account.Plan) bool { return d.run.Verbose || len(alike) <= wording.MostUnfolded }
+	return slices.DeleteFunc(wording.GroupBy(d.accounts(), endingKindOf), isTold)
 }
 
 // plansInShort says how the plans have ended, for the last line. Of many plans that end alike, it tells the first
@@ -54,7 +55,7 @@ func (p *page) plansInShort(d *diagnosis) (parts []string) {
 		case kind == endingKind{ending: overview.InForce, cause: account.Parties}:
 			parts = append(parts, countInForce(d.accounts(), len(alike)))
 		default:
-			own := p.words.handle(plan.View.ID) + " " + d.words.inShort(plan)
+			own := p.words.Handle(plan.View.ID) + " " + inShort(d.words, plan)
 			parts = append(parts, own, kind.counted(len(alike)-1))
 		}
 	}
@@ -68,17 +69,17 @@ func (p *page) toldTogether(d *diagnosis, plans []*account.Plan) map[*account.Pl
 		ending string
 		alone  *account.Plan // nil if the plan can share its words
 	}
-	folds := !d.run.Verbose && len(d.plans) > mostUnfolded
+	folds := !d.run.Verbose && len(d.plans) > wording.MostUnfolded
 	tellingOf := func(plan *account.Plan) telling {
 		if folds && plan.Cause == account.Fault {
-			return telling{ending: d.words.inShort(plan)}
+			return telling{ending: inShort(d.words, plan)}
 		}
 		return telling{alone: plan}
 	}
 	told := map[*account.Plan]string{}
-	for _, alike := range groupBy(plans, tellingOf) {
-		names := each(alike, func(plan *account.Plan) string { return p.words.handle(plan.View.ID) })
-		told[alike[0]] = overview.List(names) + " " + d.words.inShort(alike[0])
+	for _, alike := range wording.GroupBy(plans, tellingOf) {
+		names := wording.Each(alike, func(plan *account.Plan) string { return p.words.Handle(plan.View.ID) })
+		told[alike[0]] = overview.List(names) + " " + inShort(d.words, alike[0])
 	}
 	return told
 }
@@ -91,7 +92,7 @@ func countInForce(plans []*account.Plan, routine int) string {
 			n++
 		}
 	}
-	return text.Count(n, "plan") + " " + overview.InForce.String() + only(n > routine, " in total")
+	return text.Count(n, "plan") + " " + overview.InForce.String() + wording.Only(n > routine, " in total")
 }
 
 // counted follows the words for the first plan of a kind.
@@ -118,12 +119,12 @@ func (d *diagnosis) foldedCauses() []cause {
 				affected = append(affected, plan.View.ID)
 			}
 		}
-		if len(affected) <= mostUnfolded {
+		if len(affected) <= wording.MostUnfolded {
 			continue
 		}
 		others := affected[1:]
 		all = slices.DeleteFunc(all, func(c cause) bool { return slices.Contains(others, c.Plan) })
-		told := "Faults also affected " + d.words.listPlans(others) + ". For the details, use --verbose without --quiet."
+		told := "Faults also affected " + d.words.ListPlans(others) + ". For the details, use --verbose without --quiet."
 		all = append(all, cause{Kind: causePlan, Technical: true, Text: told})
 	}
 	return all
@@ -150,19 +151,19 @@ func (d *diagnosis) alikeFailures() (others map[int][]string, isFolded map[int]b
 			continue
 		}
 		id := surprise.Deciding(&expect[f.index], f.Facts)[0].PlanID()
-		plan := slices.IndexFunc(d.plans, func(p PlanEnding) bool { return p.ID == id })
+		plan := slices.IndexFunc(d.plans, func(p wording.PlanEnding) bool { return p.ID == id })
 		if plan < 0 {
 			continue
 		}
-		model := slices.IndexFunc(models, func(i int) bool { return differOnlyInPlan(expect[i], expect[f.index]) })
+		model := slices.IndexFunc(models, func(i int) bool { return wording.DifferOnlyInPlan(expect[i], expect[f.index]) })
 		if model < 0 {
 			model, models = len(models), append(models, f.index)
 		}
-		all = append(all, failed{kind{endingKindOf(d.plans[plan].told), models[model], f.Unjudged}, f.index, id})
+		all = append(all, failed{kind{endingKindOf(d.plans[plan].Told), models[model], f.Unjudged}, f.index, id})
 	}
 	others, isFolded = map[int][]string{}, map[int]bool{}
-	for _, alike := range groupBy(all, func(f failed) kind { return f.kind }) {
-		if len(alike) <= mostUnfolded {
+	for _, alike := range wording.GroupBy(all, func(f failed) kind { return f.kind }) {
+		if len(alike) <= wording.MostUnfolded {
 			continue
 		}
 		for _, f := range alike[1:] {
@@ -174,6 +175,6 @@ func (d *diagnosis) alikeFailures() (others map[int][]string, isFolded map[int]b
 }
 
 // sameExpectations follows a failed expectation that stands for those about other plans. Without any, it returns "".
-func (w Words) sameExpectations(plans []string) string {
-	return only(plans != nil, "The same expectation is not met for "+text.Count(len(plans), "more plan")+": "+w.listPlans(plans)+".")
+func sameExpectations(w wording.Words, plans []string) string {
+	return wording.Only(plans != nil, "The same expectation is not met for "+text.Count(len(plans), "more plan")+": "+w.ListPlans(plans)+".")
 }

@@ -12,7 +12,7 @@ import (
 func TestStepsOfRunningConference(t *testing.T) {
 	r := playDirect(t, "gaza-phases-2025").Report
 	var b strings.Builder
-	if err := report.WritePlans(&b, &r.Scenario.Charter, r.Plans, nil, report.Options{Width: 1000}); err != nil {
+	if err := report.WritePlansOfCharter(&b, &r.Scenario.Charter, r.Plans, nil, report.Options{Width: 1000}); err != nil {
 		t.Fatal(err)
 	}
 	if want := "done 2025-02-27, 4 days late; confirmed by Doha"; !strings.Contains(b.String(), want) {

@@ -5,7 +5,8 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // How much of its standard error is shown for a program that failed.
@@ -40,7 +41,7 @@ func quotedLog(log string) []string {
 	if log == "" {
 		return nil
 	}
-	return each(strings.Split(log, "\n"), func(line string) string { return "| " + line })
+	return wording.Each(strings.Split(log, "\n"), func(line string) string { return "| " + line })
 }
 
 // logs writes the standard error of programs: of all with run.Verbose, else the end of that of one that failed.

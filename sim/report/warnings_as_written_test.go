@@ -11,8 +11,8 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
-	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // typings has ways to type a value, no two of which are the same words.
@@ -79,7 +79,7 @@ func TestAFileMeansWhatItSays(t *testing.T) {
 		w := randomWritten(seed)
 		file := strings.Join(w.lines, "\n")
 		r := playWritten(t, file, seed%25 == 0)
-		words, present := report.WordsIn(r.Scenario), ""
+		words, present := wording.WordsIn(r.Scenario), ""
 		for _, item := range r.Timeline {
 			m := item.Move
 			if item.Kind != sim.ItemMove || m.Code != "" {

@@ -8,9 +8,12 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
-	"github.com/parley-sim/parley/sim/internal/explain/surprise"
+	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/explain/surprise"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // OldDefault plays the file of a run again with "format: 2". If a plan then has another outcome or agreed
@@ -39,8 +42,8 @@ func OldDefault(ctx context.Context, run *Run, file []byte) *Warning {
 }
 
 // UsesOldDefaults reports whether [OldDefault] can have a warning about a file, so that a run of it is worth playing.
-func UsesOldDefaults(s *scenarios.Scenario, file []byte) bool {
-	return surprise.CanHaveTwin(s, scenarios.Locate(s.File, file))
+func UsesOldDefaults(s *model.Scenario, file []byte) bool {
+	return surprise.CanHaveTwin(s, edit.Locate(s.File, file))
 }
 
 // guessedFormat says that a file is read as format 1 although it does not ask for that. For any other file, it is "".
@@ -48,8 +51,8 @@ func (r *Run) guessedFormat() string {
 	if r.Source == "" || r.party != "" || r.Scenario.AnswersKeepText { // only format 2 sets that
 		return ""
 	}
-	_, isChosen := scenarios.Locate(r.Scenario.File, []byte(r.Source)).At("format")
-	return only(!isChosen && !r.isBuiltIn(r.Source), `read as format 1 (older defaults), because it has no "format" line`)
+	_, isChosen := edit.Locate(r.Scenario.File, []byte(r.Source)).At("format")
+	return wording.Only(!isChosen && !r.isBuiltIn(r.Source), `read as format 1 (older defaults), because it has no "format" line`)
 }
 
 // isBuiltIn reports whether the text of a run is a built-in scenario, whose format the user cannot change.
@@ -63,7 +66,7 @@ func (r *Run) isBuiltIn(source string) bool {
 
 // changeOf says how a plan differs from what the present defaults make of it, or returns "".
 func changeOf(run *Run, twin *sim.Report, a, b *terms.PlanView) string {
-	old, now := run.words(), WordsIn(twin.Scenario)
+	old, now := run.words(), wording.WordsIn(twin.Scenario)
 	outcome := func(r *sim.Report, v *terms.PlanView) string {
 		if v.Version == 0 {
 			return account.AbsenceIn(r.Timeline, v.ID).String()

@@ -5,11 +5,13 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/surprise"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/explain/surprise"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 var pendingEvents = map[surprise.Event]string{
@@ -35,7 +37,7 @@ type (
 
 // ofExpectations warns of expectations that the end of the run, or the choice of a word, has decided.
 func (w warner) ofExpectations(r *sim.Report) (all []planWarning) {
-	s := w.scenario
+	s := w.Scenario
 	overturned := w.overturned(r)
 	for i := range min(len(s.Expect), len(r.Findings)) {
 		found := &r.Findings[i]
@@ -58,23 +60,23 @@ func (w warner) ofExpectations(r *sim.Report) (all []planWarning) {
 // overturned is [surprise.Overturned]. Every agreement with "lasts" expires, so that is news only to an author
 // who has not chosen when the run ends.
 func (w warner) overturned(r *sim.Report) map[int]*surprise.Pending {
-	if len(w.scenario.Expect) == 0 {
+	if len(w.Scenario.Expect) == 0 {
 		return nil
 	}
 	_, hasHorizon := w.places().At("horizon")
-	return surprise.Overturned(context.Background(), r, !hasHorizon || w.scenario.RunsOn)
+	return surprise.Overturned(context.Background(), r, !hasHorizon || w.Scenario.RunsOn)
 }
 
-func (w warner) ofOverturned(e *scenarios.Expectation, p *surprise.Pending) planWarning {
+func (w warner) ofOverturned(e *model.Expectation, p *surprise.Pending) planWarning {
 	event := fmt.Sprintf(pendingEvents[p.Event], p.Of)
 	told := fmt.Sprintf("this expectation passes only because the run ends (after %s) before %s", w.horizon, event)
-	cure := addAtTop("horizon: "+p.Horizon(w.scenario).String()) + `, or use "at" to say when the expectation must hold`
-	warning := Warning{w.scenario.LineInFile(e.Pos.Line), text.OneLine(told), cure}
-	return planWarning{warning, e.Plan, pendingKind{p.Event, true}, p.Horizon(w.scenario)}
+	cure := addAtTop("horizon: "+p.Horizon(w.Scenario).String()) + `, or use "at" to say when the expectation must hold`
+	warning := Warning{w.Scenario.LineInFile(e.Pos.Line), text.OneLine(told), cure}
+	return planWarning{warning, e.Plan, pendingKind{p.Event, true}, p.Horizon(w.Scenario)}
 }
 
 func (w warner) ofExpectation(r *sim.Report, part surprise.Part, held bool) (all []planWarning) {
-	s, e := w.scenario, part.Expectation
+	s, e := w.Scenario, part.Expectation
 	line := s.LineInFile(e.Pos.Line)
 	if p := surprise.AfterTheEnd(r, e, held); p != nil {
 		event := fmt.Sprintf(pendingEvents[p.Event], p.Of)
@@ -82,7 +84,7 @@ func (w warner) ofExpectation(r *sim.Report, part surprise.Part, held bool) (all
 		warning := Warning{line, text.OneLine(told), addAtTop("horizon: " + p.Horizon(s).String())}
 		all = append(all, planWarning{warning, part.PlanID(), pendingKind{event: p.Event}, p.Horizon(s)})
 	}
-	isForetold := slices.ContainsFunc(s.Warnings, func(p scenarios.Problem) bool { return p.Pos == e.Pos })
+	isForetold := slices.ContainsFunc(s.Warnings, func(p model.Problem) bool { return p.Pos == e.Pos })
 	if v := part.NotVetoed(&s.Charter); v != nil && !held && !isForetold {
 		all = append(all, whyNotVetoed(line, v)...)
 	}
@@ -108,20 +110,20 @@ func whyNotVetoed(line int, v *terms.PlanView) []planWarning {
 }
 
 // ofMissedVeto warns of a [surprise.MissedVeto].
-func (w warner) ofMissedVeto(plan string, at scenarios.Position) Warning {
+func (w warner) ofMissedVeto(plan string, at model.Position) Warning {
 	told := "this condition treats " + plan + ` as "rejected", not "vetoed": its voting rule records a veto as a rejection`
-	return Warning{w.scenario.LineInFile(at.Line), text.OneLine(told), `to match any lost vote, use "failed" instead of "vetoed"`}
+	return Warning{w.Scenario.LineInFile(at.Line), text.OneLine(told), `to match any lost vote, use "failed" instead of "vetoed"`}
 }
 
 // ofAuthors warns of the claims that look for a consent move of a capital that has consented by writing the text.
 func (w warner) ofAuthors(r *sim.Report) (all []Warning) {
-	s := w.scenario
-	check := func(claim *scenarios.Expectation, at scenarios.Position) {
+	s := w.Scenario
+	check := func(claim *model.Expectation, at model.Position) {
 		m := surprise.ConsentAsAuthor(r, claim)
 		if m == nil {
 			return
 		}
-		told := `"recorded: consent" matches only explicit consents, not ` + w.WhoseAmid(m.Capital) + " " + MoveNoun(m)
+		told := `"recorded: consent" matches only explicit consents, not ` + w.WhoseAmid(m.Capital) + " " + wording.MoveNoun(m)
 		capital, plan := scenarios.WriteText(m.Capital), scenarios.WriteText(m.Plan)
 		cure := fmt.Sprintf("to include consent given by proposing or amending, use {consented: %s, to: %s}", capital, plan)
 		all = append(all, Warning{s.LineInFile(at.Line), text.OneLine(told), cure})

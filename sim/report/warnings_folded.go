@@ -4,11 +4,12 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/overview"
-	"github.com/parley-sim/parley/sim/internal/explain/surprise"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/explain/overview"
+	"github.com/parley-sim/parley/sim/explain/surprise"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // planWarning is a warning with the facts that tell whether it repeats a warning about another plan.
@@ -32,7 +33,7 @@ func (w *warner) ofSurprise(x *surprise.Surprise) planWarning {
 	kind, plan := surpriseKind{kind: x.Kind, capitals: text.Join(x.Capitals, "and"), refusal: string(x.Refusal.Code)}, x.Plan
 	move := x.Move
 	if move == nil && x.Step >= 0 { // the step never ran
-		move = w.scenario.Script[x.Step].Move
+		move = w.Scenario.Script[x.Step].Move
 	}
 	if move != nil {
 		kind.verb, plan = move.Verb, cmp.Or(plan, move.Plan)
@@ -48,7 +49,7 @@ func (w warner) folded(all []planWarning) (warnings []Warning) {
 	all = slices.CompactFunc(all, func(a, b planWarning) bool { return a.Warning == b.Warning })
 	isDone := map[any]bool{}
 	for _, x := range all {
-		if x.plan == "" || w.verbose {
+		if x.plan == "" || w.Verbose {
 			warnings = append(warnings, x.Warning)
 			continue
 		}
@@ -56,10 +57,10 @@ func (w warner) folded(all []planWarning) (warnings []Warning) {
 			continue
 		}
 		alike := slices.DeleteFunc(slices.Clone(all), func(y planWarning) bool { return y.plan == "" || y.kind != x.kind })
-		byPlan := groupBy(alike, func(y planWarning) string { return y.plan })
-		if len(byPlan) > mostUnfolded {
+		byPlan := wording.GroupBy(alike, func(y planWarning) string { return y.plan })
+		if len(byPlan) > wording.MostUnfolded {
 			isDone[x.kind] = true
-			others := each(byPlan[1:], func(same []planWarning) string { return same[0].plan })
+			others := wording.Each(byPlan[1:], func(same []planWarning) string { return same[0].plan })
 			x.Text += " (likewise for " + text.Count(len(others), "more plan") + ": " + overview.List(others) + ")"
 			// The longest time is enough for all plans.
 			x.Cure = slices.MaxFunc(alike, func(a, b planWarning) int { return cmp.Compare(a.needs, b.needs) }).Cure

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -14,19 +14,19 @@ import (
 const followerPatience = 3 * time.Second
 
 // badLinks are the faults that act only on the messages that are sent while they last.
-var badLinks = []scenarios.FaultKind{scenarios.FaultCut, scenarios.FaultHold, scenarios.FaultSlow, scenarios.FaultDrop}
+var badLinks = []model.FaultKind{model.FaultCut, model.FaultHold, model.FaultSlow, model.FaultDrop}
 
 // ofShortFaults warns of faults that may be over before a follower notices them: of an isolation if the file tests
 // elections, and of a bad link that no move has tried if the file has any expectation about Raft.
 func (w warner) ofShortFaults(r *sim.Report) (all []Warning) {
-	expected := &scenarios.Expectation{All: w.scenario.Expect}
+	expected := &model.Expectation{All: w.Scenario.Expect}
 	if r.On != string(sim.Virtual) || !expected.AboutNodes() {
 		return nil
 	}
 	hasTimerTest := slices.ContainsFunc(expected.Leaves(), testsTimers)
 	for i := range r.Timeline {
 		it := &r.Timeline[i]
-		isTestedIsolation := hasTimerTest && isPlayedFault(it, scenarios.FaultIsolate, scenarios.FaultPartition)
+		isTestedIsolation := hasTimerTest && isPlayedFault(it, model.FaultIsolate, model.FaultPartition)
 		if !isTestedIsolation && !isPlayedFault(it, badLinks...) {
 			continue
 		}
@@ -38,20 +38,20 @@ func (w warner) ofShortFaults(r *sim.Report) (all []Warning) {
 		told := fmt.Sprintf("only %.1f s of Raft time passed during this fault, "+
 			"and a follower needs up to %.0f s to time out", passed.Seconds(), followerPatience.Seconds())
 		cure := `to let Raft time pass, set "settle: 5s" in this step`
-		all = append(all, Warning{w.scenario.LineInFile(it.Pos.Line), told, cure})
+		all = append(all, Warning{w.Scenario.LineInFile(it.Pos.Line), told, cure})
 	}
 	return all
 }
 
 // testsTimers reports whether the result of an expectation can depend on whether a follower times out.
-func testsTimers(e scenarios.Expectation) bool {
+func testsTimers(e model.Expectation) bool {
 	if e.Raft != nil {
 		return e.Raft.Term != nil || slices.Contains(e.Raft.Roles, "candidate")
 	}
 	return e.Elections != nil && e.Elections.Max == 1
 }
 
-func isPlayedFault(it *sim.Item, kinds ...scenarios.FaultKind) bool {
+func isPlayedFault(it *sim.Item, kinds ...model.FaultKind) bool {
 	return it.Kind == sim.ItemFault && it.Failed == "" && slices.Contains(kinds, it.Fault.Kind)
 }
 
@@ -62,12 +62,12 @@ func quietUntil(r *sim.Report, place int) (time.Duration, bool) {
 	begin := &r.Timeline[place]
 	for _, it := range r.Timeline[place+1:] {
 		switch {
-		case it.Kind == sim.ItemElection, isPlayedFault(&it, scenarios.FaultTimeout):
+		case it.Kind == sim.ItemElection, isPlayedFault(&it, model.FaultTimeout):
 			return 0, false
 		case it.Move != nil && isPlayedFault(begin, badLinks...):
 			return 0, false
-		case isPlayedFault(&it, scenarios.FaultRelease) && begin.Fault.Kind == scenarios.FaultHold,
-			isPlayedFault(&it, scenarios.FaultHeal):
+		case isPlayedFault(&it, model.FaultRelease) && begin.Fault.Kind == model.FaultHold,
+			isPlayedFault(&it, model.FaultHeal):
 			hasAllNodes := it.Fault.Capitals == nil || slices.Equal(it.Fault.Capitals, begin.Fault.Capitals)
 			hasSameLinks := it.Fault.Links != nil && slices.Equal(it.Fault.Links, begin.Fault.Links)
 			isWhole := it.Fault.Links == nil && hasAllNodes || hasSameLinks

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/report"
 )
 
@@ -101,7 +101,7 @@ func TestEachStepIsAccountedFor(t *testing.T) {
 }
 
 func TestTheLibraryHasNoWarnings(t *testing.T) {
-	for _, folder := range []string{".", "ceasefires", "class", "raft"} {
+	for _, folder := range []string{"talks", "votes", "ceasefires", "class", "raft"} {
 		names, _ := filepath.Glob("../../scenarios/" + folder + "/*.yaml")
 		if len(names) == 0 {
 			t.Errorf("%s has no scenarios", folder)

@@ -4,10 +4,11 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/explain/surprise"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/explain/surprise"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // howToBeInTime is the remedy for a move that came after its vote had closed.
@@ -16,16 +17,16 @@ func (w warner) howToBeInTime(x *surprise.Surprise) string {
 	if x.Kind == surprise.ClosedEarly && longer != "" {
 		return "to keep the vote open, " + longer
 	}
-	when := "at " + w.scriptTime(x.Ended.Sub(w.scenario.Start))
-	if w.inRows {
-		when = "on " + w.since(x.Ended)
+	when := "at " + w.ScriptTime(x.Ended.Sub(w.Scenario.Start))
+	if w.InRows {
+		when = "on " + w.Since(x.Ended)
 	}
 	earlier := "schedule this step before the vote closes " + when
 	if x.IsAdopted && x.Move.Verb == terms.VerbAmend {
 		replace := `, or propose a new plan with "replaces: ` + scenarios.WriteText(x.Plan) + `"`
-		return earlier + replace + only(!w.hasDefaultVote(), w.keepFormat())
+		return earlier + replace + wording.Only(!w.hasDefaultVote(), w.keepFormat())
 	}
-	return earlier + only(longer != "", ", or "+longer)
+	return earlier + wording.Only(longer != "", ", or "+longer)
 }
 
 // howToKeepOpen says what to write so that a vote is still open for a move. It returns "" if nothing would help.
@@ -67,7 +68,7 @@ func (w warner) hasDefaultVote() bool { return w.implies("procedure") }
 // keepFormat ends the advice to add a procedure or a timed proposal. With "plans", either can select format 1.
 func (w warner) keepFormat() string {
 	canSwitch := w.implies("format") && w.writes("plans")
-	return only(canSwitch, "; then also add "+toCopy("format: 2")+" to keep the file's defaults")
+	return wording.Only(canSwitch, "; then also add "+toCopy("format: 2")+" to keep the file's defaults")
 }
 
 // writes reports whether the text of the file has a top-level key.

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // printedFor plays a file, and returns its report in a terminal of 80 columns, followed by the advice of its warnings.

@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
-	"github.com/parley-sim/parley/sim/internal/testing/golden"
+	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/golden"
 )
 
 // TestAgreements compares reports about agreements with golden files.

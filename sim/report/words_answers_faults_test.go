@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -202,7 +202,7 @@ func TestAnAddedStepKeepsItsTimeBesideAnother(t *testing.T) {
 	file := []byte(sevenCapitals("", "{members: south, rule: unanimous}", "", "at: 1d, consent: truce, by: south"))
 	const drawn = "{when: {plan: truce, is: adopted}, after: 1h..190h, propose: pause, by: south}"
 	proposed := func(steps ...string) terms.Instant {
-		s, _, err := scenarios.ParseWith("talks.yaml", file, "--with", steps...)
+		s, _, err := edit.ParseWith("talks.yaml", file, "--with", steps...)
 		if err != nil {
 			t.Fatal(err)
 		}

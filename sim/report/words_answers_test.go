@@ -11,8 +11,9 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // faultyTalks writes talks with amendments, stages, a fallback plan, an end, ranges of times and faults.
@@ -193,7 +194,7 @@ func TestAFaultNeverChangesWhatAnAnswerMeans(t *testing.T) {
 				t.Errorf("seed %d: the %s of %s has counted, but: %s", seed, m.Verb, m.Capital, last)
 			}
 		}
-		if !slices.IsSortedFunc(report.Steps(run), func(a, b report.Step) int { return int(a.At - b.At) }) {
+		if !slices.IsSortedFunc(report.Steps(run), func(a, b wording.Step) int { return int(a.At - b.At) }) {
 			t.Errorf("seed %d: time runs backwards", seed)
 		}
 		with, without := r.Plans[0], faultless.Plans[0]

@@ -10,8 +10,9 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // twinCharter gives one title to each id and to that id with an x, which is how changeEach changes an id.
@@ -113,13 +114,13 @@ func changeEach(v reflect.Value, name string, wasSet map[string]bool, check func
 func printsOf(c *terms.Charter, d *terms.Draft) []string {
 	e := terms.Entry{Index: 1, Move: terms.Move{Capital: "a", Verb: terms.VerbPropose, Plan: "truce", Draft: d}}
 	var plan, record strings.Builder
-	w, o := report.WordsForCommands(c), report.Options{Width: 80}
+	w, o := wording.WordsForCommands(c), report.Options{Width: 80}
 	w.Take(&e)
 	view := terms.PlanView{ID: "truce", Version: 1, Outcome: terms.Open, Procedure: "p", Stage: "1", Terms: d.Terms}
-	_ = w.WritePlans(&plan, []terms.PlanView{view}, nil, o)
-	_ = report.RecordWriter(&record, c, o)(&e)
+	_ = report.WritePlans(w, &plan, []terms.PlanView{view}, nil, o)
+	_ = report.RecordWriterOfCharter(&record, c, o)(&e)
 	stored := node.LogEntry{Index: 1, Moves: []node.LogMove{{Capital: "a", Verb: terms.VerbPropose, Plan: "truce"}}}
-	log := report.LogView{Words: report.WordsForCommands(c), Record: []terms.Entry{e}, Nodes: make([]report.LogNode, 1)}
+	log := report.LogView{Words: wording.WordsForCommands(c), Record: []terms.Entry{e}, Nodes: make([]report.LogNode, 1)}
 	log.Nodes[0].Entries = []node.LogEntry{stored}
 	return []string{plan.String(), record.String(), log.Table(o, 0)}
 }
@@ -153,7 +154,7 @@ func TestDraftsWithTheSameWordsDiffer(t *testing.T) {
 		parts := []terms.Rule{{Kind: terms.RuleYes, N: 2}, {Kind: terms.RuleConsensus, Among: inner}}
 		return terms.Draft{VerifiedBy: &terms.Body{Rule: terms.Rule{Kind: terms.RuleAll, Rules: parts, Among: outer}}}
 	}
-	w := report.WordsOf(&terms.Charter{Edition: terms.EditionOpenAgenda})
+	w := wording.WordsOf(&terms.Charter{Edition: terms.EditionOpenAgenda})
 	for _, pair := range [][2]terms.Draft{
 		{article("a: b", "c"), article("a", "b: c")},
 		{article("a", "20"), article("a", "2\x010")},

@@ -8,14 +8,15 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/testing/grown"
 	"github.com/parley-sim/parley/sim/policy"
-	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/grown"
 )
 
 // playText parses a scenario, and plays it without machines.
-func playText(t *testing.T, text string) (*scenarios.Scenario, *sim.Report) {
+func playText(t *testing.T, text string) (*model.Scenario, *sim.Report) {
 	t.Helper()
 	s, err := scenarios.Parse("content.yaml", []byte(text))
 	if err != nil {
@@ -58,7 +59,7 @@ func TestExpectedContent(t *testing.T) {
 		{`outcome: adopted, version: 9, not: true`, true, "it is not true that truce is adopted and", "version 1"},
 	} {
 		_, r := playText(t, tradeFile+"expect: [{plan: truce, "+c.expect+"}]")
-		expected, found := report.WordsFor(r).Finding(r, 0)
+		expected, found := wording.WordsFor(r).Finding(r, 0)
 		if r.Findings[0].Held != c.held || !strings.Contains(expected, c.expected) || !strings.Contains(found, c.found) {
 			t.Errorf("%s: held = %t, expected %q, found %q; want %t, %q and %q", c.expect, r.Findings[0].Held, expected, found, c.held, c.expected, c.found)
 		}

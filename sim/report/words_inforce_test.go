@@ -8,8 +8,9 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // twoBuffers has two agreements that differ on a term. The steps of border are added by each test.
@@ -46,7 +47,7 @@ func TestAnAnswerRemarksOnANewContradiction(t *testing.T) {
 		for record[len(record)-1].Move.Verb != terms.VerbConsent {
 			record = record[:len(record)-1]
 		}
-		got := report.Clean(report.WordsForCommands(&r.Scenario.Charter).Answer("RECORDED:", record, wideRows))
+		got := wording.Clean(report.Answer(wording.WordsForCommands(&r.Scenario.Charter), "RECORDED:", record, wideRows))
 		if strings.Contains(got, remark) != c.want {
 			t.Errorf("%s: want the remark: %v, got\n%s", c.name, c.want, got)
 		}
@@ -181,7 +182,7 @@ script:
 		{60, "consent", "", false},
 		{10, "object", "", false},
 		{10, "consent", "north", false},
-		{10, "consent", scenarios.Everyone, false},
+		{10, "consent", model.Everyone, false},
 	} {
 		run := play(t, parse(t, fmt.Sprintf(src, c.flow, c.answer)))
 		if c.copy != "" {

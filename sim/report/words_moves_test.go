@@ -6,15 +6,16 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // TestAmendmentOfPlanProposedAgain checks that the values of the first proposal are forgotten.
 func TestAmendmentOfPlanProposedAgain(t *testing.T) {
-	line := report.NewTimeline(report.WordsOf(&terms.Charter{}))
+	line := report.NewTimeline(wording.WordsOf(&terms.Charter{}))
 	force := func(option string) []terms.Setting {
 		return []terms.Setting{{Term: "force", Value: terms.Choice(option)}}
 	}
-	var got []report.Line
+	var got []wording.Line
 	for _, m := range []terms.Move{{Verb: terms.VerbPropose, Draft: &terms.Draft{Terms: force("coalition")}},
 		{Verb: terms.VerbPropose, Draft: &terms.Draft{}}, {Verb: terms.VerbAmend, Set: force("un")}} {
 		m.Plan = "truce"
@@ -29,7 +30,7 @@ func TestEveryVerbHasWords(t *testing.T) {
 	unknown := &terms.Move{Verb: "unknown"}
 	for _, verb := range terms.Verbs() {
 		m := &terms.Move{Verb: verb}
-		if noun := report.MoveNoun(m); noun == report.MoveNoun(unknown) {
+		if noun := wording.MoveNoun(m); noun == wording.MoveNoun(unknown) {
 			t.Errorf("%s is only called %q: add it to moveNouns", verb, noun)
 		}
 		if short := report.ShortVerb(m); short == report.ShortVerb(unknown) || short == string(verb) {

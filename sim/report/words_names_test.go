@@ -8,9 +8,10 @@ import (
 	"unicode"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 func TestIsPlural(t *testing.T) {
@@ -21,7 +22,7 @@ func TestIsPlural(t *testing.T) {
 		"Government of Colombia": false, "High Negotiations Committee": false, "Commission on Decommissioning": false,
 		"Congress": false, "The press": false, "": false,
 	} {
-		w := report.WordsOf(&terms.Charter{}) // it knows no capital, so an id is its own name
+		w := wording.WordsOf(&terms.Charter{}) // it knows no capital, so an id is its own name
 		got := w.Do([]string{name}, "is", "are")
 		if strings.HasSuffix(got, " are") != want {
 			t.Errorf("got %q for %q; want the plural: %t", got, name, want)
@@ -31,7 +32,7 @@ func TestIsPlural(t *testing.T) {
 
 // TestPluralNames checks the words after a plural name, such as Rebels, and after several names.
 func TestPluralNames(t *testing.T) {
-	w := report.WordsOf(&terms.Charter{Capitals: []terms.Capital{
+	w := wording.WordsOf(&terms.Charter{Capitals: []terms.Capital{
 		{ID: "kyiv", Name: "Kyiv"}, {ID: "rebels", Name: "Rebels"}, {ID: "voters", Name: "Voters of the North"},
 	}})
 	for id, want := range map[string]string{"kyiv": "Kyiv's", "rebels": "Rebels'", "voters": "Voters of the North's"} {
@@ -55,7 +56,7 @@ func TestPluralNames(t *testing.T) {
 	}
 	quit := &terms.Agreement{Status: terms.InForce, Out: []terms.Exit{{Capital: "rebels", Reason: "denounced"}}}
 	lines := w.Ending(&terms.PlanView{Version: 1, Agreement: quit}).Lines
-	if !slices.ContainsFunc(lines, func(l report.Line) bool {
+	if !slices.ContainsFunc(lines, func(l wording.Line) bool {
 		return strings.Contains(l.Text, "Rebels were bound until") && strings.Contains(l.Text, ": they quit")
 	}) {
 		t.Errorf("got the lines %v, want one with “Rebels were bound until” and “: they quit”", lines)
@@ -94,7 +95,7 @@ const commonWords = `at no is line force the of and or not in text plan by to it
 	says this that are only ended time over back holds citing crosses misses worth below bound binds quit left first had passed all must`
 
 func TestRenamingIDsChangesNoReport(t *testing.T) {
-	eachScenario(t, func(t *testing.T, parse func() *scenarios.Scenario) {
+	eachScenario(t, func(t *testing.T, parse func() *model.Scenario) {
 		a, b := steady(parse()), steady(parse())
 		withTitles(a)
 		ids, to := withTitles(b), map[string]string{}
@@ -109,7 +110,7 @@ func TestRenamingIDsChangesNoReport(t *testing.T) {
 		}
 		for _, verbose := range []bool{false, true} {
 			var texts [2]string
-			for i, s := range []*scenarios.Scenario{a, b} {
+			for i, s := range []*model.Scenario{a, b} {
 				run := play(t, s)
 				run.Verbose = verbose
 				texts[i], _, _ = strings.Cut(unwrapped(t, run), "  "+s.ID+": ") // the last line is for scripts, and has the ids
@@ -123,7 +124,7 @@ func TestRenamingIDsChangesNoReport(t *testing.T) {
 
 func TestReorderingCapitalsChangesNoName(t *testing.T) {
 	// sortedWords sorts the words of each line, and the lines: who is named counts, not in which order.
-	sortedWords := func(s *scenarios.Scenario) string {
+	sortedWords := func(s *model.Scenario) string {
 		var lines []string
 		for line := range strings.Lines(unwrapped(t, play(t, s))) {
 			words := strings.FieldsFunc(line, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
@@ -133,7 +134,7 @@ func TestReorderingCapitalsChangesNoName(t *testing.T) {
 		slices.Sort(lines)
 		return strings.Join(lines, "\n")
 	}
-	eachScenario(t, func(t *testing.T, parse func() *scenarios.Scenario) {
+	eachScenario(t, func(t *testing.T, parse func() *model.Scenario) {
 		b := steady(parse())
 		slices.Reverse(b.Charter.Capitals)
 		slices.Reverse(b.Parties)

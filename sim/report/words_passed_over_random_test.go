@@ -9,10 +9,11 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 var vetoCapitals = []string{"oslo", "rome", "bern", "riga"}
@@ -143,7 +144,7 @@ func adoptedWithout[T any](t *testing.T, run *report.Run) T {
 		Without T `json:"adopted_without"`
 	}
 	plans := run.Report.Plans
-	data, err := json.Marshal(report.WordsFor(run.Report).PlanJSON(&plans[len(plans)-1]))
+	data, err := json.Marshal(report.PlanJSON(wording.WordsFor(run.Report), &plans[len(plans)-1]))
 	if err == nil {
 		err = json.Unmarshal(data, &plan)
 	}
@@ -175,7 +176,7 @@ func TestTheResultNamesExactlyTheVetoHoldersThatWerePassedOver(t *testing.T) {
 		src := randomVetoTalks(seed)
 		run := playWithFaults(t, src)
 		want := missedVotesIn(run.Report.Record)
-		redacted, err := run.For(scenarios.Everyone)
+		redacted, err := run.For(model.Everyone)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 const (
@@ -63,7 +64,7 @@ func TestTheResultSaysHowAVetoHolderWasPassedOver(t *testing.T) {
 			run := playTruce(t, romeHasVeto, c.steps)
 			var plans strings.Builder
 			for _, v := range run.Report.Plans {
-				if err := report.WordsFor(run.Report).WriteVotes(&plans, &v, nil, wideRows); err != nil {
+				if err := report.WriteVotes(wording.WordsFor(run.Report), &plans, &v, nil, wideRows); err != nil {
 					t.Fatal(err)
 				}
 			}
@@ -141,14 +142,14 @@ func TestAnExpelledHolderWasPassedOver(t *testing.T) {
 	}
 	moves = append(moves, terms.Move{Verb: terms.VerbCall, Capital: "oslo", Plan: "truce", Version: 1})
 	state, record := typedAfter(playTruce(t, romeHasVeto, vetoZone+bernAgrees), moves...)
-	words := report.WordsOf(state.Charter())
+	words := wording.WordsOf(state.Charter())
 	for i := range record {
 		words.Take(&record[i])
 	}
-	if data, err := json.Marshal(words.PlanJSON(&state.Plans()[0])); !strings.Contains(string(data), `"away":"expelled"`) {
+	if data, err := json.Marshal(report.PlanJSON(words, &state.Plans()[0])); !strings.Contains(string(data), `"away":"expelled"`) {
 		t.Errorf("the JSON omits the expulsion: %s, %v", data, err)
 	}
-	got := report.WordsForCommands(state.Charter()).Answer("RECORDED:", record, wideRows)
+	got := report.Answer(wording.WordsForCommands(state.Charter()), "RECORDED:", record, wideRows)
 	for _, want := range []string{"Rome vetoed truce v1", "Rome had a veto, but had been expelled before Oslo closed the vote"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing in\n%s", want, got)
@@ -182,7 +183,7 @@ func TestAnAnswerSaysHowAMoveAvoidsAVeto(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			state, record := typedAfter(playTruce(t, c.procedure, c.steps), c.typed...)
-			got := report.WordsForCommands(state.Charter()).Answer("ANSWER:", record, wideRows)
+			got := report.Answer(wording.WordsForCommands(state.Charter()), "ANSWER:", record, wideRows)
 			if !strings.Contains(got, c.want) || strings.Contains(got, c.not) {
 				t.Errorf("want %q, and not %q, in\n%s", c.want, c.not, got)
 			}

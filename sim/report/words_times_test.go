@@ -8,8 +8,9 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
-	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 const realCapitals = "New Delhi|Sana'a|Türkiye|Київ|Addis Ababa|Abu Dhabi|Buenos Aires|Kuala Lumpur|Phnom Penh|" +
@@ -29,7 +30,7 @@ func TestPrintedNamesAndDaysCanBeTyped(t *testing.T) {
 			pick("", "zone: '+05:30'\n", "zone: '-08:00'\n") +
 			fmt.Sprintf("capitals: [%q, isle]\nprocedure: {rule: unanimous}\n", name) +
 			fmt.Sprintf("plans: {%s: {terms: {buffer: 1 km}}}\n", pick("Minsk II", "Sana'a deal", "truce"))
-		parse := func(script string) *scenarios.Scenario {
+		parse := func(script string) *model.Scenario {
 			s, err := scenarios.Parse("", []byte(head+script))
 			if err != nil {
 				t.Fatalf("seed %d: %v", seed, err)
@@ -37,14 +38,14 @@ func TestPrintedNamesAndDaysCanBeTyped(t *testing.T) {
 			return s
 		}
 		s := parse("")
-		w, capital, plan := report.WordsIn(s), s.Charter.Capitals[0].ID, s.Plans[0].ID
+		w, capital, plan := wording.WordsIn(s), s.Charter.Capitals[0].ID, s.Plans[0].ID
 		if capital != name && w.Name(capital) != name || strings.ContainsAny(capital, " '/,") {
 			t.Errorf("seed %d: %s has the id %s, and is shown as %s", seed, name, capital, w.Name(capital))
 		}
 		since := terms.Duration(random.IntN(200)) * 3 * terms.Hour
 		at := s.Start.Add(since)
 		day := fmt.Sprint("day ", w.Day(at), s.Charter.Zone.Time(at).Format(" 15:04"))
-		for _, typed := range []string{day, s.WriteTimeAs(scenarios.AsDay, since), s.WriteTimeAs(scenarios.AsDate, since)} {
+		for _, typed := range []string{day, s.WriteTimeAs(model.AsDay, since), s.WriteTimeAs(model.AsDate, since)} {
 			verb := pick("propose", "object", "veto", "consent", "withdraw", "denounce", "extend", "against: isle, report")
 			got := parse(fmt.Sprintf("script: [{at: %s, %s: %q, by: %q}]", typed, verb, w.Title(plan), w.Name(capital)))
 			if step := got.Script[0]; step.At.Min != since || step.By[0] != capital || step.Move.Plan != plan {
@@ -86,7 +87,7 @@ func TestTimesShowSecondsExactlyIfTheFileUsesThem(t *testing.T) {
 			if seconds == 0 || !x.isScenarioTime {
 				want -= at % 60
 			}
-			w := report.WordsIn(s)
+			w := wording.WordsIn(s)
 			for _, shown := range []string{w.When(at), fmt.Sprintf("Day %d · %s", w.Day(at), w.Clock(at))} {
 				if got, err := w.ReadTime(shown); got != want {
 					t.Errorf("%s: %q is read as %v (%v), want %v", line, shown, got, err, want)

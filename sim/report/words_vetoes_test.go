@@ -11,8 +11,9 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // playVetoes plays a vote of five capitals, in which a and b have a veto. The rest continues the script.
@@ -132,7 +133,7 @@ func TestATypedNoSaysWhetherItBlocks(t *testing.T) {
 		run := playVetoes(t, 3, "  - {at: day 2, "+move+"}\n")
 		record := run.Report.Record
 		last := slices.IndexFunc(record, func(e terms.Entry) bool { return e.Move.IsAnswer() })
-		got := report.WordsForCommands(&run.Scenario.Charter).Answer("", record[:last+1], report.Options{Width: 200})
+		got := report.Answer(wording.WordsForCommands(&run.Scenario.Charter), "", record[:last+1], report.Options{Width: 200})
 		if !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, want %q", move, got, want)
 		}

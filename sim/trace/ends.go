@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/core/outages"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/network"
+	"github.com/parley-sim/parley/sim/observe/outages"
 )
 
 // storedEnd begins the text of a fault's own end. Up to 0.10.0, traces have no other sign of it.
@@ -24,7 +24,7 @@ func addEnds(r *sim.Report) {
 			continue
 		}
 		text, isEnd := strings.CutPrefix(it.Text, storedEnd)
-		place := slices.IndexFunc(s.Script, func(x scenarios.Step) bool {
+		place := slices.IndexFunc(s.Script, func(x model.Step) bool {
 			return x.For != nil && (x.Pos == it.Pos || it.Pos.Line == 0 && x.Text == text)
 		})
 		switch {
@@ -32,7 +32,7 @@ func addEnds(r *sim.Report) {
 		case isEnd:
 			left := ledger.Links(it.At)
 			it.Ends = s.Script[place].Fault
-			it.StillFaulty = slices.ContainsFunc(it.Fault.Links, func(l scenarios.Link) bool { return left[l] != network.Faults{} })
+			it.StillFaulty = slices.ContainsFunc(it.Fault.Links, func(l model.Link) bool { return left[l] != network.Faults{} })
 		case it.Failed == "":
 			if end := s.Charter.Zone.Add(it.At, *s.Script[place].For); end <= r.EndedAt {
 				it.Until = end

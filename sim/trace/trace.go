@@ -30,7 +30,7 @@ import (
 	"sync"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/network"
 )
@@ -45,7 +45,7 @@ type Run struct {
 	Seed int64
 	On   string // where the machines ran: a [sim.Backend], such as "virtual"
 
-	Scenario *scenarios.Scenario
+	Scenario *model.Scenario
 	Report   *sim.Report       // with its Record; nil if the run was not finished
 	Failed   string            // why the run was not finished; "" if it was
 	Messages []network.Message // one element for each time that a message was sent, held, delivered or lost; empty for a run on a cluster, where messages cannot be seen
@@ -72,7 +72,7 @@ type header struct {
 	On       string `json:"on"`   // where the machines ran: see [Run]
 	Text     string `json:"text"` // the text of the scenario's file
 
-	Added []scenarios.Added `json:"added,omitempty"` // the steps of that text which the file does not have
+	Added []model.Added `json:"added,omitempty"` // the steps of that text which the file does not have
 
 	KeepsDraws bool `json:"keeps_draws,omitempty"` // the other steps drew the file's times; up to 0.8.0, those of the text
 }
@@ -139,7 +139,7 @@ type Writer struct {
 func NewWriter(w io.Writer, run *Run) *Writer {
 	out := &Writer{w: bufio.NewWriterSize(w, 64<<10), sum: sha256.New(), scenario: run.Scenario.ID}
 	out.enc = json.NewEncoder(io.MultiWriter(out.w, out.sum))
-	keepsDraws := slices.ContainsFunc(run.Scenario.Script, func(x scenarios.Step) bool { return x.Key != nil })
+	keepsDraws := slices.ContainsFunc(run.Scenario.Script, func(x model.Step) bool { return x.Key != nil })
 	out.write(header{markTrace, Version, run.Scenario.ID, run.File, run.Seed, run.On, string(run.Text), run.Scenario.Added, keepsDraws})
 	return out
 }

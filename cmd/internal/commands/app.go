@@ -12,13 +12,13 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/cmdline"
+	"github.com/parley-sim/parley/cmd/internal/cli/cmdline"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/worker"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/cmd/internal/commands/faultcmd"
 	"github.com/parley-sim/parley/cmd/internal/commands/scenariocmd"
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/worker"
 )
 
 // Run executes one command line and returns the exit status: see [sim.Status].

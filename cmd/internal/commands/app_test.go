@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/cmdline"
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/cmdline"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
 )
 
 func TestErrorsSayWhatIsWrong(t *testing.T) {

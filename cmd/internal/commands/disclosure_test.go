@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // kindsOfCopy has each command that writes a redacted copy, to the file copy.* or to standard output.
@@ -58,7 +59,7 @@ func TestACopyListsEveryTextThatItDiscloses(t *testing.T) {
 					if name == "class" && strings.Contains(kind, "--without") {
 						continue // a role sheet has every term
 					}
-					for _, reader := range []string{mark("file.capitals reader"), scenarios.Everyone} {
+					for _, reader := range []string{mark("file.capitals reader"), model.Everyone} {
 						content, lists := redact(t, kind, file, reader)
 						found := marker.FindAllString(content, -1)
 						if found == nil {

@@ -7,7 +7,8 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/cmdline"
+	"github.com/parley-sim/parley/cmd/internal/cli/cmdline"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/commands/admincmd"
 	"github.com/parley-sim/parley/cmd/internal/commands/analystcmd"
 	"github.com/parley-sim/parley/cmd/internal/commands/clustercmd"
@@ -16,7 +17,6 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/commands/playcmd"
 	"github.com/parley-sim/parley/cmd/internal/commands/scenariocmd"
 	"github.com/parley-sim/parley/cmd/internal/commands/teachcmd"
-	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/scenarios"
 )
 

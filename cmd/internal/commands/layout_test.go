@@ -7,8 +7,8 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/parley-sim/parley/cmd/internal/cmdline"
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/cmdline"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
 )
 
 var helpLayout = regexp.MustCompile(`^NAME:\n(.+\n)+\nUSAGE:\n(.+\n)+\n` +

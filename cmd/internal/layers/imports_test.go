@@ -17,60 +17,61 @@ import (
 // outside the standard library, and "-" before a pattern takes packages out again.
 var layers = []struct{ who, mustNotImport, why string }{
 	{"node/...", "scenarios/... sim/... cmd/...", "a capital knows no scenarios"},
-	{"scenarios/...", "node/... -node/terms -node/textfile sim/... cmd/...", "a file says nothing of how it is played"},
+	{"scenarios/...", "node/... -node/terms -node/support/... sim/... cmd/...", "a file says nothing of how it is played"},
 	{"sim/...", "cmd/...", "the simulator knows no command line"},
 
-	{"node/advice", "ours -node/child", "every layer gives advice"},
+	{"node/support/...", "ours -node/support/...", "general helpers know nothing of Parley"},
 	{"node/terms", "ours libraries os log math/rand/... net io/fs runtime", "the rules are a pure state machine"},
-	{"node/hlog node/peers node/storage node/identity node/child node/textfile node/internal/system node/internal/fault",
-		"ours -node/advice -node/child -node/textfile -node/internal/system", "these know no moves"},
-	{"node/disk", "ours -node/hlog -node/storage -node/textfile -node/internal/system", "stores know no moves"},
-	{"node/record node/internal/...", "ours -node/terms -node/storage -node/internal/...", "applying moves is apart from agreeing on them"},
+	{"node/internal/hlog node/internal/peers node/storage node/identity node/internal/system node/internal/fault",
+		"ours -node/support/advice -node/support/child -node/support/textfile -node/internal/system", "these know no moves"},
+	{"node/disk", "ours -node/internal/hlog -node/storage -node/support/textfile -node/internal/system", "stores know no moves"},
+	{"node/record node/internal/... -node/internal/peers -node/internal/hlog", "ours -node/terms -node/storage -node/internal/...", "applying moves is apart from agreeing on them"},
 	{"node/wire", "node/terms node/record node/api node/host node/disk", "the port between capitals knows no moves"},
 	{"node/api", "node/disk node/wire node/storage node/host node/identity", "the API does not know how a capital stores or sends"},
-	{"node sim sim/report/... sim/lesson sim/trace sim/workbench sim/workbench/internal/... sim/analysis/... sim/internal/... cmd/site/wasm",
+	{"node sim/... -sim/agent cmd/internal/teaching/... -cmd/internal/teaching/class/... " +
+		"cmd/internal/web/... -cmd/internal/web/live cmd/site/wasm",
 		"node/disk node/wire node/identity node/api node/host", "they run in the browser, which has no disk and no TLS"},
 
-	{"scenarios/internal/message scenarios/internal/shared", "ours -node/terms", "these lie below the model"},
-	{"ours -sim/report/page/browser", "scenarios/internal/testutil sim/internal/testing/...", "only tests use these"},
-	{"scenarios/internal/lazy scenarios/internal/spelling scenarios/internal/yamltree scenarios/lessons",
-		"ours -node/terms -node/textfile -scenarios/internal/lazy", "they do not know what a scenario's keys mean"},
-	{"sim/bubble sim/network sim/report/text sim/report/htmlfile sim/internal/sheet sim/internal/analyst/document sim/internal/testing/grown",
-		"ours -node/textfile -node/advice", "these know no scenarios"},
-	{"sim/agent", "ours -node/child -node/textfile", "it does not know what a program says"},
+	{"scenarios/internal/message", "ours -node/terms", "these lie below the model"},
+	{"ours -cmd/internal/web/browser -cmd/internal/e2e/harness", "scenarios/internal/testutil sim/simtest/...", "only tests use these"},
+	{"scenarios/internal/spelling scenarios/internal/yamltree cmd/internal/teaching/exercises",
+		"ours -node/terms -node/support/textfile -node/support/lazy", "they do not know what a scenario's keys mean"},
+	{"sim/bubble sim/network node/support/text cmd/internal/web/htmlfile sim/report/sheet sim/analyst/document sim/simtest/grown",
+		"ours -node/support/textfile -node/support/advice", "these know no scenarios"},
+	{"sim/agent", "ours -node/support/child -node/support/textfile", "it does not know what a program says"},
 	{"sim/check", "ours -node/terms", "it checks a run independently"},
-	{"sim/policy sim/internal/core/bargain", "ours -node/terms -scenarios -sim/policy", "a capital decides without nodes, and without the limits of others"},
-	{"sim", "sim/report/... sim/analysis/... sim/internal/... -sim/internal/core/...", "playing is apart from reporting and analysis"},
-	{"sim/internal/core/...", "sim sim/internal/... -sim/internal/core/...", "these lie below the runner"},
-	{"node/... scenarios/... sim sim/internal/explain/account sim/internal/explain/replay " +
-		"sim/internal/core/bargain sim/internal/core/turns sim/policy",
-		"sim/internal/analyst/...", "a reader of the core can skip the analyst's papers"},
-	{"sim/report", "sim/analysis/... sim/workbench/...", "a report says what happened"},
-	{"sim/internal/explain/account", "ours -node/terms -scenarios -sim -sim/internal/explain/replay -sim/internal/core/outages " +
-		"-sim/internal/core/quorum -sim/internal/core/deadline -sim/internal/core/instant -sim/internal/core/veto -sim/internal/core/hold " +
-		"-sim/internal/explain/meaning",
+	{"sim/policy sim/policy/bargain", "ours -node/terms -scenarios -scenarios/model -sim/policy", "a capital decides without nodes, and without the limits of others"},
+	{"sim", "sim/report/... sim/analysis/... sim/explain/...", "playing is apart from reporting and analysis"},
+	{"sim/internal/... sim/observe/... sim/policy/...", "sim sim/explain/... sim/report/... sim/analysis/... sim/analyst/...", "these lie below the runner"},
+	{"node/... scenarios/... sim sim/explain/account sim/explain/replay " +
+		"sim/policy/bargain sim/internal/turns sim/policy",
+		"sim/analyst/...", "a reader of the core can skip the analyst's papers"},
+	{"sim/report", "sim/analysis/...", "a report says what happened"},
+	{"sim/explain/account", "ours -node/terms -scenarios -scenarios/model -sim -sim/explain/replay -sim/observe/outages " +
+		"-sim/internal/quorum -sim/internal/deadline -sim/internal/veto -sim/internal/hold " +
+		"-sim/internal/meaning",
 		"every output words the account, so it words nothing"},
-	{"sim/internal/explain/...", "sim/internal/teaching/...", "a run is explained in the same way for students and for others"},
-	{"sim/internal/explain/contrast", "ours -node/terms -scenarios -sim -sim/internal/explain/account -sim/internal/core/deadline",
+	{"sim/explain/contrast", "ours -node/terms -scenarios -scenarios/model -sim -sim/explain/account -sim/internal/deadline",
 		"it compares two runs, and neither plays nor words them"},
-	{"sim/internal/core/hold", "ours", "the rule that holds a step sees only plain values"},
-	{"sim/internal/core/outages", "ours -node/terms -scenarios -sim/network -sim/internal/core/instant", "the ledger of faults knows no run"},
-	{"sim/internal/core/quorum", "ours", "the rule for a quorum knows only nodes and links"},
-	{"sim/internal/explain/replay", "ours -node/terms -scenarios -sim -sim/policy -sim/internal/core/winners",
+	{"sim/internal/hold", "ours", "the rule that holds a step sees only plain values"},
+	{"sim/observe/outages", "ours -node/terms -scenarios -scenarios/model -sim/network", "the ledger of faults knows no run"},
+	{"sim/internal/quorum", "ours", "the rule for a quorum knows only nodes and links"},
+	{"sim/explain/replay", "ours -node/terms -scenarios -scenarios/model -sim -sim/policy -sim/internal/winners",
 		"it plays a change, and does not judge it"},
-	{"sim/internal/analyst/feasible", "ours -node/terms -scenarios -sim -sim/policy", "the search words nothing"},
-	{"sim/internal/core/raftsteps", "ours -sim/report/text", "it words facts, wherever they were observed"},
-	{"sim/internal/analyst/grid sim/internal/analyst/workbook", "node/terms scenarios/... sim", "they read cells, and not what these mean"},
-	{"sim/internal/... sim/report/internal/... sim/workbench/internal/...",
-		"sim/analysis/... sim/workbench/... sim/class/... sim/live", "commands and pages build on these"},
-	{"sim/workbench/web sim/class/web", "ours -sim/report/htmlfile", "a page shows what the engine says"},
+	{"sim/analyst/feasible", "ours -node/terms -scenarios -scenarios/model -sim -sim/policy", "the search words nothing"},
+	{"sim/observe/raftsteps", "ours -node/support/text", "it words facts, wherever they were observed"},
+	{"sim/analyst/grid sim/analyst/workbook", "node/terms scenarios/... sim", "they read cells, and not what these mean"},
+	{"sim/explain/... sim/analyst/... sim/report/...", "sim/analysis/...", "the analyses build on these"},
+	{"cmd/internal/web/... cmd/internal/teaching/...", "cmd/internal/cli/... cmd/internal/cluster/...", "these know no command line"},
+	{"cmd/internal/web/page cmd/internal/web/recap", "cmd/internal/web/editor/... cmd/internal/teaching/...", "showing a run needs no editor and no grader"},
+	{"cmd/internal/web/editor/web cmd/internal/teaching/class/web", "ours -cmd/internal/web/htmlfile", "a page shows what the engine says"},
 
 	{"ours -sim/bubble", "testing/synctest", "one package has virtual time"},
 	{"ours", "github.com/xuri/excelize/...", "it is too large for the page and slows every start; only tests use it"},
-	{"ours -cmd/internal/commands/... -cmd/internal/console -cmd/internal/inputs -cmd/internal/cmdline -cmd/internal/webpage " +
-		"-cmd/internal/connect -cmd/internal/launch -cmd/internal/typed -cmd/internal/manual",
+	{"ours -cmd/internal/commands/... -cmd/internal/cli/console -cmd/internal/cli/inputs -cmd/internal/cli/cmdline -cmd/internal/cli/webpage " +
+		"-cmd/internal/cluster/connect -cmd/internal/cluster/launch -cmd/internal/cli/typed -cmd/internal/packaging/manual",
 		"github.com/urfave/cli/...", "only the command line reads flags"},
-	{"ours -cmd/parley -cmd/internal/e2e/harness -cmd/internal/manual " +
+	{"ours -cmd/parley -cmd/internal/e2e/harness -cmd/internal/packaging/manual " +
 		"-cmd/internal/commands -cmd/internal/commands/playcmd -cmd/internal/commands/admincmd",
 		"cmd/internal/commands/...", "what two groups of commands share lies below both"},
 	{"cmd/internal/commands/playcmd", "cmd/internal/commands/... -cmd/internal/commands/movecmd -cmd/internal/commands/faultcmd",
@@ -79,12 +80,12 @@ var layers = []struct{ who, mustNotImport, why string }{
 		"only rotate needs another group, to make a move"},
 	{"cmd/parley", "cmd/... -cmd/internal/commands", "main only calls the commands"},
 	{"ours", "cmd/internal/e2e/...", "only tests use the harness"},
-	{"ours -sim/report/page/browser", "github.com/chromedp/chromedp/...", "only tests need a browser"},
-	{"ours -scenarios/internal/yamltree -scenarios/lessons", "go.yaml.in/yaml/...", "mistakes in YAML are worded in one place"},
+	{"ours -cmd/internal/web/browser", "github.com/chromedp/chromedp/...", "only tests need a browser"},
+	{"ours -scenarios/internal/yamltree -cmd/internal/teaching/exercises", "go.yaml.in/yaml/...", "mistakes in YAML are worded in one place"},
 	{"ours -node/disk", "github.com/hashicorp/raft-boltdb/... go.etcd.io/bbolt/...", "one package opens and checks the stores"},
-	{"ours -cmd/internal/manual", "github.com/yuin/goldmark/...", "the program does not link the converter of the manual"},
-	{"ours -cmd/site -cmd/dist", "cmd/internal/manual", "the program does not link the converter of the manual"},
-	{"ours -sim/class", "github.com/piglig/go-qr/...", "only a class shows a QR code"},
+	{"ours -cmd/internal/packaging/manual", "github.com/yuin/goldmark/...", "the program does not link the converter of the manual"},
+	{"ours -cmd/site -cmd/dist", "cmd/internal/packaging/manual", "the program does not link the converter of the manual"},
+	{"ours -cmd/internal/teaching/class", "github.com/piglig/go-qr/...", "only a class shows a QR code"},
 }
 
 // scenarioParts are the packages that read and change a scenario file. Each imports only later ones.
@@ -94,8 +95,8 @@ var scenarioParts = []string{
 
 // belowCommands are the packages that groups of commands share. Each imports only later ones.
 var belowCommands = []string{
-	"cmd/internal/launch", "cmd/internal/connect", "cmd/internal/webpage", "cmd/internal/cmdline",
-	"cmd/internal/inputs", "cmd/internal/typed", "cmd/internal/console", "cmd/internal/build",
+	"cmd/internal/cluster/launch", "cmd/internal/cluster/connect", "cmd/internal/cli/webpage", "cmd/internal/cli/cmdline",
+	"cmd/internal/cli/inputs", "cmd/internal/cli/typed", "cmd/internal/cli/console", "cmd/internal/packaging/build",
 }
 
 const module = "github.com/parley-sim/parley/"

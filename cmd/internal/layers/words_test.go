@@ -25,7 +25,7 @@ var replacedWords = map[string]string{
 // keptWords has the files that may contain one of those words.
 var keptWords = map[string]string{
 	"node/host/restore.go":                          "folder",     // the text of a stored move
-	"cmd/internal/cmdline/habits.go":                "folder",     // a flag that users try
+	"cmd/internal/cli/cmdline/habits.go":            "folder",     // a flag that users try
 	"cmd/internal/commands/teachcmd/lesson_help.go": "folder",     // a CSV heading
 	"scenarios/ceasefires/korea-1953.yaml":          "conference", // the Geneva Conference
 }
@@ -52,7 +52,7 @@ func textsForUsers(name string, source []byte) (texts []string) {
 	case ".json", ".yaml", ".html":
 		texts = strings.Split(string(source), "\n")
 	case ".md":
-		if strings.HasPrefix(name, "scenarios/") { // the exercises
+		if strings.HasPrefix(name, "scenarios/") || strings.Contains(name, "/exercises/") { // the exercises
 			texts = strings.Split(string(source), "\n")
 		}
 	}

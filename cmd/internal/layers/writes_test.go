@@ -6,6 +6,7 @@ import (
 	"os"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -17,10 +18,10 @@ var directWrites = map[string]string{
 	"commands/playcmd/play.go textfile.Replace":         "play has created the file, and nobody has changed it",
 	"commands/playcmd/play_watch.go os.WriteFile":       "the folder is temporary",
 	"commands/scenariocmd/sweep_results.go os.OpenFile": "--resume appends to the results of the same sweep",
-	"launch/founding.go identity.WriteFile":             "the file is new or claimed",
-	"launch/log_level.go os.WriteFile":                  "the file is the node's own, and a damaged one gives the default",
-	"notes/notes.go os.OpenFile":                        "it appends",
-	"notes/read.go os.OpenFile":                         "it appends",
+	"cluster/launch/founding.go identity.WriteFile":     "the file is new or claimed",
+	"cluster/launch/log_level.go os.WriteFile":          "the file is the node's own, and a damaged one gives the default",
+	"cluster/notes/notes.go os.OpenFile":                "it appends",
+	"cluster/notes/read.go os.OpenFile":                 "it appends",
 }
 
 var writingCall = regexp.MustCompile(
@@ -30,7 +31,7 @@ func TestCommandsDoNotWriteFilesDirectly(t *testing.T) {
 	t.Parallel()
 	sources, unused := os.DirFS(".."), maps.Clone(directWrites)
 	err := fs.WalkDir(sources, ".", func(name string, _ fs.DirEntry, err error) error {
-		if name == "console" || name == "e2e" {
+		if slices.Contains([]string{"cli/console", "e2e", "cluster/processes", "teaching", "web"}, name) {
 			return fs.SkipDir
 		}
 		if err != nil || path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/node/support/textfile"
 )
 
 // A release never changes, so its source, program and answers stay in the user's cache folder. What the

@@ -15,11 +15,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // patience limits the wait for something that must happen. glance limits the wait for something

@@ -10,9 +10,9 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // sequences is the number of random upgrades. atOnce clusters run at the same time, because they

@@ -10,7 +10,8 @@ import (
 // hasProgressFile reports whether a release has a file in package progress, which has had two places.
 func hasProgressFile(release user, name string) bool {
 	internal := filepath.Join(release.source, "sim/internal")
-	return exists(filepath.Join(internal, "progress", name)) || exists(filepath.Join(internal, "teaching/progress", name))
+	return exists(filepath.Join(internal, "progress", name)) || exists(filepath.Join(internal, "teaching/progress", name)) ||
+		exists(filepath.Join(release.source, "cmd/internal/teaching/progress", name))
 }
 
 // testPuzzles solves a puzzle in a release. Today's program must show the same progress, and give the same points.

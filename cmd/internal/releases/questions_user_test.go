@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // version is a release, or the present checkout.

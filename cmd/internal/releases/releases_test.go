@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 func TestReleases(t *testing.T) {

@@ -6,7 +6,7 @@
 //	parleyAsk(name, data, onProgress, onAnswer)
 //
 // Then the program calls the page's function parleyReady. A question has a name, such as "run", and
-// data: see the method Ask of workbench.Engine. onProgress can be called several times, each time
+// data: see the method Ask of editor.Engine. onProgress can be called several times, each time
 // with a part of the answer. onAnswer is called once, with the whole answer. The data and all
 // answers are JSON texts. If there is an error, the answer is {"error": "..."}.
 package main
@@ -18,15 +18,15 @@ import (
 	"syscall/js"
 	"time"
 
+	"github.com/parley-sim/parley/cmd/internal/web/editor"
+	"github.com/parley-sim/parley/cmd/internal/web/page"
 	"github.com/parley-sim/parley/sim/bubble"
-	"github.com/parley-sim/parley/sim/report/page"
-	"github.com/parley-sim/parley/sim/workbench"
 )
 
 func main() {
 	bubble.EnableSeed()
 	debug.SetGCPercent(400) // the collector has no thread of its own here, so each of its runs delays an answer
-	engine := workbench.New(workbench.LocalPlayer(), page.Film)
+	engine := editor.New(editor.LocalPlayer(), page.Film)
 	js.Global().Set("parleyAsk", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		name, data, onProgress, onAnswer := args[0].String(), args[1].String(), args[2], args[3]
 		go func() { // a callback from JavaScript must not wait

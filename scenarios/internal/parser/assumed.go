@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/shared"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -27,7 +26,7 @@ func (p *Parser) unsure(party *model.Party, capital syntax.Value) {
 		for _, x := range v.At(key).AsList() {
 			limit := p.tests(x)
 			p.AddWork(x.Pos, len(*firm))
-			if len(p.Problems) == 0 && shared.HasLimit(*firm, limit) {
+			if len(p.Problems) == 0 && model.HasLimit(*firm, limit) {
 				p.Reject(x, "this limit is marked unsure, but is also listed as firm under %q; remove one of the two", key)
 			}
 			unsure = append(unsure, limit)

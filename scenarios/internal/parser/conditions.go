@@ -6,7 +6,6 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/internal/lint"
 	"github.com/parley-sim/parley/scenarios/internal/message"
-	"github.com/parley-sim/parley/scenarios/internal/shared"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -259,7 +258,7 @@ func (p *Parser) stateCondition(is, x syntax.Value, c terms.Condition, known []s
 			p.Problem(state.Pos, state.Path, p.suggestState(state, known), "%s cannot be %s; expected %s",
 				x.Text, message.Quote(state.Text), choices)
 		} else if state.Text == string(model.Failed) && !slices.Contains(p.stageNames(p.Scenario.Plan(c.Plan)), state.Text) {
-			states = syntax.AsStrings(shared.FailedOutcomes)
+			states = syntax.AsStrings(model.FailedOutcomes)
 		}
 		for _, c.Is = range states {
 			any = append(any, c)

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/internal/shared"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -44,10 +43,4 @@ func hasKindsOf(s *model.Scenario, stored *terms.Charter) bool {
 		other := stored.Term(t.ID)
 		return other != nil && other.Kind != t.Kind
 	})
-}
-
-func init() {
-	shared.UnderCharter = func(s any, stored *terms.Charter, src []byte) any {
-		return UnderCharter(s.(*model.Scenario), stored, src)
-	}
 }

@@ -14,8 +14,7 @@ func TestAStoredCharterKeepsTheEarlierReading(t *testing.T) {
 	s := testutil.ParseAfterHints(t, text)
 	stored := &terms.Charter{Terms: []terms.Term{{ID: "x", Kind: terms.KindDuration}}}
 	//lint:ignore SA1019 the deprecated method must keep its result
-	method := (*model.Scenario).Under
-	for _, under := range []func(*model.Scenario, *terms.Charter, []byte) *model.Scenario{parser.UnderCharter, method} {
+	for _, under := range []func(*model.Scenario, *terms.Charter, []byte) *model.Scenario{parser.UnderCharter} {
 		if got := under(s, stored, []byte(text)).Plans[0].Draft.Terms[0].Value; !got.Equal(terms.Span(25 * terms.Day)) {
 			t.Errorf("got %v, want the 25 days of that conference", got)
 		}

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -22,7 +22,7 @@ func TestFirstDraftsRunAsMeantAfterOneRound(t *testing.T) {
 				t.Fatal(err)
 			}
 			plan := r.Plans[slices.IndexFunc(r.Plans, func(p terms.PlanView) bool { return p.ID == means[0] })]
-			if meant := (scenarios.Expectation{Outcome: terms.Outcome(means[1])}); !meant.Allows(plan.Outcome) {
+			if meant := (model.Expectation{Outcome: terms.Outcome(means[1])}); !meant.Allows(plan.Outcome) {
 				t.Errorf("the plan is %s, but the draft means %s", plan.Outcome, means[1])
 			}
 		})

@@ -3,7 +3,7 @@ package parser
 import (
 	"slices"
 
-	"github.com/parley-sim/parley/scenarios/internal/lazy"
+	"github.com/parley-sim/parley/node/support/lazy"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/model"

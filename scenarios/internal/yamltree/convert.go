@@ -7,7 +7,7 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/node/support/textfile"
 )
 
 // converter turns the library's nodes into ours. The library says only where a node begins, so the

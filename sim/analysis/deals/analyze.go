@@ -6,7 +6,7 @@ import (
 	"math/big"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // Options say by which rule a deal passes: the rule of a plan or of a procedure. If they name
@@ -32,7 +32,7 @@ func (o Options) progress(part float64) {
 // Analyze compares all deals of a scenario. The errors [ErrNoSheets], [ErrNoTerms] and [ErrTooMany]
 // say why a scenario cannot be analysed. There can also be other errors. If ctx ends, Analyze
 // returns the error of ctx.
-func Analyze(ctx context.Context, s *scenarios.Scenario, o Options) (*Result, error) {
+func Analyze(ctx context.Context, s *model.Scenario, o Options) (*Result, error) {
 	m, err := newModel(s, o)
 	if err != nil {
 		return nil, err
@@ -57,7 +57,7 @@ func Analyze(ctx context.Context, s *scenarios.Scenario, o Options) (*Result, er
 
 // dealCounter counts deals, and keeps the best ones.
 type dealCounter struct {
-	model  *model
+	model  *space
 	counts map[string]*Count // for each set of conditions: how many deals break exactly these conditions, see deal.broken
 
 	greatestSum, egalitarian, nash best    // the best deals by three measures: see the package comment

@@ -15,10 +15,11 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
-func parse(t interface{ Fatal(...any) }, src string) *scenarios.Scenario {
+func parse(t interface{ Fatal(...any) }, src string) *model.Scenario {
 	s, err := scenarios.Parse("-", []byte(src))
 	if err != nil {
 		t.Fatal(src + "\n" + err.Error())
@@ -28,9 +29,9 @@ func parse(t interface{ Fatal(...any) }, src string) *scenarios.Scenario {
 
 // bruteForce analyses a scenario in a simple, slow way: it makes every deal, and checks each one.
 type bruteForce struct {
-	s      *scenarios.Scenario
-	deals  [][]terms.Setting  // all deals that the links between terms allow
-	scored []*scenarios.Party // the parties with a score sheet
+	s      *model.Scenario
+	deals  [][]terms.Setting // all deals that the links between terms allow
+	scored []*model.Party    // the parties with a score sheet
 }
 
 // valuesOf returns all values of a term. A quantity must have a step, a duration must have a list
@@ -73,7 +74,7 @@ func valuesOf(t *terms.Term, optional bool) []*terms.Value {
 }
 
 // newBruteForce makes all deals. The function optional says which terms they can leave out.
-func newBruteForce(s *scenarios.Scenario, optional func(term string) bool) *bruteForce {
+func newBruteForce(s *model.Scenario, optional func(term string) bool) *bruteForce {
 	b := &bruteForce{s: s}
 	used := map[string]bool{}
 	addTests := func(all [][]terms.Test) {
@@ -131,7 +132,7 @@ func newBruteForce(s *scenarios.Scenario, optional func(term string) bool) *brut
 	return b
 }
 
-func walkAwayOf(p *scenarios.Party) terms.Number {
+func walkAwayOf(p *model.Party) terms.Number {
 	if p.WalkAway == nil {
 		return 0
 	}
@@ -140,7 +141,7 @@ func walkAwayOf(p *scenarios.Party) terms.Number {
 
 // answerOf returns the position that a run gives a capital on a deal: see [policy.Assess]. If the
 // capital has neither a score sheet nor a policy, it is silent, and known is false.
-func (b *bruteForce) answerOf(p *scenarios.Party, deal []terms.Setting) (position terms.Position, known bool) {
+func (b *bruteForce) answerOf(p *model.Party, deal []terms.Setting) (position terms.Position, known bool) {
 	a, sheet := policy.Assess(b.s, p.Capital, deal), len(p.Scores) > 0 || p.WalkAway != nil
 	switch {
 	case p.Policy == nil && !sheet:
@@ -149,8 +150,8 @@ func (b *bruteForce) answerOf(p *scenarios.Party, deal []terms.Setting) (positio
 		return terms.Object, true
 	case a.Stance() == policy.HoldsBack:
 		return terms.Absent, true
-	case p.Policy != nil && !a.Scored && p.Policy.Otherwise != scenarios.AnswerConsent:
-		return map[scenarios.Answer]terms.Position{scenarios.AnswerObject: terms.Object, scenarios.AnswerAbstain: terms.Abstain}[p.Policy.Otherwise], true
+	case p.Policy != nil && !a.Scored && p.Policy.Otherwise != model.AnswerConsent:
+		return map[model.Answer]terms.Position{model.AnswerObject: terms.Object, model.AnswerAbstain: terms.Abstain}[p.Policy.Otherwise], true
 	}
 	return terms.Consent, true
 }
@@ -308,7 +309,7 @@ func checkOpenings(t *rapid.T, b *bruteForce, r *Result) {
 					violated = append(violated, fmt.Sprint(p.Capital, " need ", r.m.words.Tests(tests), k))
 				}
 			}
-			if !policy.Assess(b.s, p.Capital, deal).Scored && p.Policy.Otherwise != scenarios.AnswerConsent {
+			if !policy.Assess(b.s, p.Capital, deal).Scored && p.Policy.Otherwise != model.AnswerConsent {
 				violated = append(violated, p.Capital+" policy")
 			}
 		}

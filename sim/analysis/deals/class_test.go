@@ -7,10 +7,11 @@ import (
 	"strings"
 	"testing"
 
+	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/report"
-	prose "github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // TestClassNotes checks the table "What is possible" in the teacher's notes on each class scenario.
@@ -34,8 +35,8 @@ func TestClassNotes(t *testing.T) {
 }
 
 // notesTable returns the rows that the table "What is possible" must have.
-func notesTable(t *testing.T, s *scenarios.Scenario) []string {
-	words, brute := report.WordsIn(s), newBruteForce(s, func(string) bool { return false })
+func notesTable(t *testing.T, s *model.Scenario) []string {
+	words, brute := wording.WordsIn(s), newBruteForce(s, func(string) bool { return false })
 	all := brute.deals
 	proc := s.Charter.Procedure(s.Plans[0].Draft.Procedure)
 	ballot, err := s.Charter.StageBallot(proc, 0, nil)

@@ -6,13 +6,13 @@ import (
 	"math/big"
 	"slices"
 
+	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	prose "github.com/parley-sim/parley/sim/report/text"
 )
 
 // classifyAll decides which terms a deal can leave out, and puts all values into classes. It returns
 // an error if there are too many deals.
-func (m *model) classifyAll(o Options) error {
+func (m *space) classifyAll(o Options) error {
 	plain := slices.Clone(m.axes)
 	var optional []string
 	for i := range m.axes {
@@ -37,7 +37,7 @@ func (m *model) classifyAll(o Options) error {
 // classify puts the values of a term into classes, in the order of their first values. Values are
 // in one class if no score sheet, condition or link treats them differently. For example, if they
 // all ask only whether a price is above 100, the prices 110 and 120 are in one class.
-func (m *model) classify(a *axis) {
+func (m *space) classify(a *axis) {
 	known := map[string]int{}
 	for _, s := range a.spans() {
 		c := m.classOf(a.term.ID, a.text(s))
@@ -56,7 +56,7 @@ func (m *model) classify(a *axis) {
 }
 
 // classOf says how score sheets, conditions and links treat a text that sets only one term, or none.
-func (m *model) classOf(term string, text []terms.Setting) valueClass {
+func (m *space) classOf(term string, text []terms.Setting) valueClass {
 	c := valueClass{points: make([]terms.Number, len(m.scoredParties)), size: new(big.Int), holds: newSet(len(m.conditions)),
 		ifHolds: newSet(len(m.scenario.Requirements)), thenHolds: newSet(len(m.scenario.Requirements))}
 	for j, p := range m.scoredParties {
@@ -85,7 +85,7 @@ func (m *model) classOf(term string, text []terms.Setting) valueClass {
 // its values is at least as good in all respects: for every score sheet, red line, need and link,
 // and for the consents that a deal needs. Then whoever accepts such a deal also accepts one that is
 // counted.
-func (m *model) mayBeLeftOut(a *axis) bool {
+func (m *space) mayBeLeftOut(a *axis) bool {
 	none := m.classOf(a.term.ID, nil)
 	return !slices.ContainsFunc(a.spans(), func(s span) bool {
 		c := m.classOf(a.term.ID, a.text(s))

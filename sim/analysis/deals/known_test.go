@@ -12,8 +12,8 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/testing/golden"
 	"github.com/parley-sim/parley/sim/report/chart"
+	"github.com/parley-sim/parley/sim/simtest/golden"
 )
 
 func analyze(t *testing.T, src string, o Options) *Result {

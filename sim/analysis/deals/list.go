@@ -6,12 +6,12 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // listDeals returns the deals of a group, but not more than maxListed. They are sorted by the
 // values of their terms, not by their scores. The [List] says how many deals the group has.
-func (m *model) listDeals(g *dealGroup) ([]Deal, List) {
+func (m *space) listDeals(g *dealGroup) ([]Deal, List) {
 	all := []Deal{}
 	for _, index := range g.indexes {
 		all = append(all, m.dealsWith(index, maxListed-len(all))...)
@@ -26,7 +26,7 @@ func (m *model) listDeals(g *dealGroup) ([]Deal, List) {
 
 // describe converts a deal to a [Deal] for the lists of a [Result]. The term of m.axes[i] has the
 // value with the number values[i]: see axis.value.
-func (m *model) describe(d *deal, values []uint64) Deal {
+func (m *space) describe(d *deal, values []uint64) Deal {
 	x := Deal{Terms: make(Text, 0, len(m.axes)), Scores: map[string]json.Number{}, index: d.index, values: values, scores: d.scores}
 	for i, a := range m.axes {
 		if v, ok := a.value(values[i]); ok {
@@ -46,7 +46,7 @@ func (m *model) describe(d *deal, values []uint64) Deal {
 
 // dealsWith returns the deals with this index (see deal.index), but not more than the limit. These
 // deals have different values, but all of them are equally good for each capital.
-func (m *model) dealsWith(index, limit int) []Deal {
+func (m *space) dealsWith(index, limit int) []Deal {
 	d, found := m.deal(index), [][]uint64{nil} // found: for each deal, the numbers of its values for the terms so far
 	for i, k := range m.classes(index) {
 		shorter := found
@@ -69,7 +69,7 @@ func (m *model) dealsWith(index, limit int) []Deal {
 // Sample returns deals that the links between terms allow, but not more than the limit. If there
 // are more, Sample returns, for example, only every third deal. Of values that all capitals and all
 // these links treat alike, it uses only the first.
-func Sample(ctx context.Context, s *scenarios.Scenario, limit int) ([]Deal, error) {
+func Sample(ctx context.Context, s *model.Scenario, limit int) ([]Deal, error) {
 	m, err := newModel(s, Options{})
 	if err != nil {
 		return nil, err

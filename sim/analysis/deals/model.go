@@ -8,30 +8,30 @@ import (
 	"math/big"
 	"slices"
 
+	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/analyst/feasible"
 	"github.com/parley-sim/parley/sim/policy"
-	"github.com/parley-sim/parley/sim/report"
-	prose "github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // MaxDeals limits how many deals are compared, since each of them takes time. If no capital and
 // no link between terms treats two values differently, the two count as one value.
 const MaxDeals = 5_000_000
 
-// model has the terms of a scenario, and the reasons of each capital to refuse a deal.
-type model struct {
-	scenario *scenarios.Scenario
-	words    report.Words       // writes names, terms and values for people
+// space has the terms of a scenario, and the reasons of each capital to refuse a deal.
+type space struct {
+	scenario *model.Scenario
+	words    wording.Words      // writes names, terms and values for people
 	axes     []axis             // the possible values of each term that deals can set, in the order of the charter's terms
 	progress func(part float64) // receives how far the method deals has come; can be nil
 	partial  bool               // deals that leave out a term could matter, but there are too many to count them
 	notes    []string           // what a reader must know about the counted deals, such as values that were left out
 
-	scoredParties []*scenarios.Party // capitals with a score sheet or a walk-away, if they have a vote
-	walkAways     []terms.Number     // the lowest score that each of the scoredParties accepts, in their order
-	walks         []bool             // whether each of them refuses a deal with a lower score
+	scoredParties []*model.Party // capitals with a score sheet or a walk-away, if they have a vote
+	walkAways     []terms.Number // the lowest score that each of the scoredParties accepts, in their order
+	walks         []bool         // whether each of them refuses a deal with a lower score
 
 	judges     []judge        // first the capitals with a sheet, in the order of scoredParties
 	judgeOf    map[string]int // from capitals to indexes of judges
@@ -90,12 +90,12 @@ var ErrNoTerms = errors.New("no score sheet lists a term, so there are no deals 
 var ErrTooMany = errors.New("too many deals to compare")
 
 // newModel reads what a scenario says about deals. It returns an error if they cannot be compared.
-func newModel(s *scenarios.Scenario, o Options) (*model, error) {
+func newModel(s *model.Scenario, o Options) (*space, error) {
 	plan, proc, err := choosePlan(s, o)
 	if err != nil {
 		return nil, err
 	}
-	m := &model{scenario: s, words: report.WordsIn(s), judgeOf: map[string]int{}, procedure: proc}
+	m := &space{scenario: s, words: wording.WordsIn(s), judgeOf: map[string]int{}, procedure: proc}
 	if plan != nil {
 		m.plan = plan.ID
 	}
@@ -158,7 +158,7 @@ func newModel(s *scenarios.Scenario, o Options) (*model, error) {
 
 // choosePlan returns the plan that the deals are about, and the procedure that decides on them. If
 // the options name neither, it takes the first plan or, if there are no plans, the first procedure.
-func choosePlan(s *scenarios.Scenario, o Options) (plan *scenarios.Plan, proc *terms.Procedure, err error) {
+func choosePlan(s *model.Scenario, o Options) (plan *model.Plan, proc *terms.Procedure, err error) {
 	if o.Plan == "" && o.Procedure == "" && len(s.Plans) > 0 {
 		o.Plan = s.Plans[0].ID
 	}
@@ -180,7 +180,7 @@ func choosePlan(s *scenarios.Scenario, o Options) (plan *scenarios.Plan, proc *t
 
 // addWithSheet adds a [judge] for each capital with a score sheet or a walk-away, if they have a vote.
 // It adds the walk-aways, red lines and needs of these capitals to m.conditions.
-func (m *model) addWithSheet() {
+func (m *space) addWithSheet() {
 	for i := range m.scenario.Parties {
 		p := &m.scenario.Parties[i]
 		switch {
@@ -216,7 +216,7 @@ func (m *model) addWithSheet() {
 // addWithoutSheet adds judges for the capitals that have a policy, but neither a score sheet nor a
 // walk-away, if they have a vote. Nobody knows what a program accepts, so a capital with a program
 // gets no judge. Capitals with the same policy accept the same deals, so they share a judge.
-func (m *model) addWithoutSheet() {
+func (m *space) addWithoutSheet() {
 	same := map[string]int{}
 	for i := range m.scenario.Parties {
 		p := &m.scenario.Parties[i]
@@ -237,7 +237,7 @@ func (m *model) addWithoutSheet() {
 
 // addPolicy adds the red lines and needs of a policy to the conditions. The parameter "judge" is
 // the index in m.judges of the capital, or of the group of capitals, that has this policy.
-func (m *model) addPolicy(judge int, party *scenarios.Party) {
+func (m *space) addPolicy(judge int, party *model.Party) {
 	p := party.Policy
 	for _, tests := range p.RedLines {
 		m.conditions = append(m.conditions, condition{judge, redLine, tests})
@@ -245,7 +245,7 @@ func (m *model) addPolicy(judge int, party *scenarios.Party) {
 	for _, tests := range p.Needs {
 		m.conditions = append(m.conditions, condition{judge, need, tests})
 	}
-	if p.Otherwise != scenarios.AnswerConsent && !policy.IsScored(party) {
+	if p.Otherwise != model.AnswerConsent && !policy.IsScored(party) {
 		m.judges[judge].never = true
 		m.conditions = append(m.conditions, condition{judge: judge, kind: refusesAll})
 	}
@@ -254,7 +254,7 @@ func (m *model) addPolicy(judge int, party *scenarios.Party) {
 // namedValues returns the values that the file names for each term of a deal. If a red line, a need
 // or a link asks whether a term is set, the term is optional: a deal can leave it out. For other
 // reasons to do so, see mayBeLeftOut.
-func (m *model) namedValues(plan *scenarios.Plan) (values map[string][]terms.Value, optional map[string]bool) {
+func (m *space) namedValues(plan *model.Plan) (values map[string][]terms.Value, optional map[string]bool) {
 	values, optional = map[string][]terms.Value{}, map[string]bool{}
 	add := func(tests []terms.Test) {
 		for _, t := range tests {
@@ -283,7 +283,7 @@ func (m *model) namedValues(plan *scenarios.Plan) (values map[string][]terms.Val
 }
 
 // checkPoints returns an error if a score, or the sum of all scores of a deal, could overflow.
-func (m *model) checkPoints() error {
+func (m *space) checkPoints() error {
 	for j, p := range m.scoredParties {
 		sum := math.Abs(float64(m.walkAways[j]))
 		for _, s := range p.Scores {
@@ -297,7 +297,7 @@ func (m *model) checkPoints() error {
 }
 
 // checkSize returns an error if there are too many deals. The error says which terms to leave out.
-func (m *model) checkSize(limit int) error {
+func (m *space) checkSize(limit int) error {
 	count := func(axes []axis) *big.Int {
 		n := big.NewInt(1)
 		for _, a := range axes {

@@ -48,7 +48,7 @@ type nearest struct {
 
 // add keeps a deal if it breaks a condition, and no deal so far breaks fewer. Of the deals that
 // break the same conditions, only the nearest is kept.
-func (o *openings) add(m *model, d *deal) {
+func (o *openings) add(m *space, d *deal) {
 	size := 0
 	for i, b := range d.broken {
 		size += bits.OnesCount8(b & m.reasons[i])
@@ -75,7 +75,7 @@ func (o *openings) add(m *model, d *deal) {
 
 // write writes the openings into a result, but not more than maxOpenings. Openings that lower a
 // walk-away come first.
-func (o *openings) write(m *model, r *Result) {
+func (o *openings) write(m *space, r *Result) {
 	sets := slices.SortedFunc(maps.Keys(o.sets), func(a, b string) int {
 		return slices.CompareFunc(set(a), set(b), func(x, y byte) int { return cmp.Compare(bits.Reverse8(y), bits.Reverse8(x)) })
 	})
@@ -97,7 +97,7 @@ func (o *openings) write(m *model, r *Result) {
 }
 
 // condition returns the condition with index i, which the deal breaks, as a reason for a refusal.
-func (m *model) condition(i int, d *deal) RefusalReason {
+func (m *space) condition(i int, d *deal) RefusalReason {
 	c := &m.conditions[i]
 	out := RefusalReason{Capitals: m.judges[c.judge].capitals, Kind: c.kind, Text: m.words.Tests(c.tests)}
 	switch c.kind {

@@ -8,9 +8,9 @@ import (
 	"math/big"
 	"slices"
 
+	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/chart"
-	prose "github.com/parley-sim/parley/sim/report/text"
 )
 
 // cells is how many cells a plot has from left to right, and from bottom to top. In each cell, at
@@ -19,7 +19,7 @@ const cells = 100
 
 // newPlot draws what deals are worth to two capitals. Of all capitals with a score sheet, these two
 // accept the fewest deals. It returns nil if there are fewer than two score sheets.
-func (m *model) newPlot(ctx context.Context, r *Result) *chart.Scatter {
+func (m *space) newPlot(ctx context.Context, r *Result) *chart.Scatter {
 	if len(m.scoredParties) < 2 {
 		return nil
 	}

@@ -22,7 +22,7 @@ func TestNashProducts(t *testing.T) {
 			walk[j] = terms.Number(rapid.Int64Range(-5, 5).Draw(t, "walk"))
 			base[j] = walk[j] + terms.Number(size-rapid.Int64Range(0, min(size, 1000)).Draw(t, "base"))
 		}
-		c := &dealCounter{model: &model{walkAways: walk}, counts: map[string]*Count{}}
+		c := &dealCounter{model: &space{walkAways: walk}, counts: map[string]*Count{}}
 		var best *big.Int
 		equal := 0 // deals with the best product
 		for range rapid.IntRange(2, 12).Draw(t, "deals") {

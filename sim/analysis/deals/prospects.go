@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
-	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/analyst/briefing"
+	"github.com/parley-sim/parley/sim/analyst/feasible"
 	"github.com/parley-sim/parley/sim/report/chart"
 )
 
@@ -47,7 +47,7 @@ type Concession struct {
 
 // Prospects returns the prospect of each plan, or of those that the options name. If ctx ends, it
 // returns the error of ctx.
-func Prospects(ctx context.Context, s *scenarios.Scenario, o Options) ([]Prospect, error) {
+func Prospects(ctx context.Context, s *model.Scenario, o Options) ([]Prospect, error) {
 	talks, err := briefing.Play(ctx, s)
 	if err != nil {
 		return nil, err
@@ -92,7 +92,7 @@ func Prospects(ctx context.Context, s *scenarios.Scenario, o Options) ([]Prospec
 // and what must give way, for rival plans together. For a script with several plans, it says how they end,
 // and what each failed plan would need. Then it says which values the red lines and
 // needs allow. Both z and r can be nil. If ctx ends, it returns the error of ctx.
-func Overview(ctx context.Context, s *scenarios.Scenario, o Options, z *Zone, r *Result) (all []chart.Section, err error) {
+func Overview(ctx context.Context, s *model.Scenario, o Options, z *Zone, r *Result) (all []chart.Section, err error) {
 	_, procedure, _ := choosePlan(s, o)
 	if procedure == nil {
 		return Answer(z, r), nil
@@ -109,12 +109,12 @@ func Overview(ctx context.Context, s *scenarios.Scenario, o Options, z *Zone, r 
 
 // answerSections returns the briefing's answers for the plans that the options name, and whether they say what
 // must give way. Without such plans, the search starts from an empty text under a procedure.
-func answerSections(ctx context.Context, s *scenarios.Scenario, o Options, procedure string) ([]chart.Section, bool, error) {
-	if !slices.ContainsFunc(s.Plans, func(p scenarios.Plan) bool {
+func answerSections(ctx context.Context, s *model.Scenario, o Options, procedure string) ([]chart.Section, bool, error) {
+	if !slices.ContainsFunc(s.Plans, func(p model.Plan) bool {
 		return o.Plan != "" || o.Procedure == "" || p.Draft.Procedure == o.Procedure
 	}) {
 		s = new(*s)
-		s.Plans, s.Script = []scenarios.Plan{{ID: "empty",
+		s.Plans, s.Script = []model.Plan{{ID: "empty",
 			Draft: terms.Draft{Title: "A deal with no terms", Procedure: procedure}}}, nil
 	}
 	talks, err := briefing.Play(ctx, s)

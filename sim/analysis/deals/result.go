@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report/chart"
 )
 
@@ -53,7 +53,7 @@ type Result struct {
 	MoreOpenings bool      `json:"more_openings,omitempty"` // some openings are not listed
 	Notes        []string  `json:"notes,omitempty"`         // what was assumed or left out
 
-	m            *model         // the model from which the result was computed
+	m            *space         // the model from which the result was computed
 	plot         *chart.Scatter // what deals are worth to two capitals; nil if there are fewer than two score sheets
 	acceptedRows []Deal         // the first deals of Accepted, one for each combination of value classes: see deal
 	scoresRefuse bool           // some deal is refused only because it is worth too few points
@@ -134,7 +134,7 @@ func (t Text) MarshalJSON() ([]byte, error) {
 }
 
 // newResult returns a result that describes the rule, the terms and the score sheets.
-func (m *model) newResult() *Result {
+func (m *space) newResult() *Result {
 	r := &Result{m: m, Exact: true, Links: len(m.scenario.Requirements), Notes: m.notes,
 		AcceptedBy: map[string]*Count{}, AcceptedByAllBut: map[string]*Count{}, RefusedByOnly: map[string]*Count{}}
 	if m.procedure != nil {
@@ -153,7 +153,7 @@ func (m *model) newResult() *Result {
 			byPoints := func(x, y valueClass) int { return cmp.Compare(x.points[j], y.points[j]) }
 			p.Least += slices.MinFunc(a.classes, byPoints).points[j]
 			p.Greatest += slices.MaxFunc(a.classes, byPoints).points[j]
-			if !slices.ContainsFunc(sheet.Scores, func(s scenarios.Score) bool { return s.Term == a.term.ID }) {
+			if !slices.ContainsFunc(sheet.Scores, func(s model.Score) bool { return s.Term == a.term.ID }) {
 				p.UnscoredTerms = append(p.UnscoredTerms, a.term.ID)
 			}
 		}

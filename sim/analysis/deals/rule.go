@@ -4,29 +4,29 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
+	"github.com/parley-sim/parley/sim/analyst/feasible"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
 // lastStage returns the last stage of the procedure.
-func (m *model) lastStage() *terms.Stage { return &m.procedure.Stages[len(m.procedure.Stages)-1] }
+func (m *space) lastStage() *terms.Stage { return &m.procedure.Stages[len(m.procedure.Stages)-1] }
 
 // setVotes prepares the votes. A capital with a score sheet goes by it, also without a policy.
-func (m *model) setVotes() {
+func (m *space) setVotes() {
 	parties := m.scenario.Parties
 	m.vote = feasible.NewVote(m.scenario, m.plan, m.procedure).With(func(i int) bool { return parties[i].Policy == nil && m.isJudged(parties[i].Capital) })
 	m.hopeful = m.vote.With(func(i int) bool { return !m.isJudged(parties[i].Capital) })
 }
 
 // isJudged reports whether the file says what a capital with a vote accepts.
-func (m *model) isJudged(capital string) bool {
+func (m *space) isJudged(capital string) bool {
 	_, known := m.judgeOf[capital]
 	return known
 }
 
 // reservedTerms returns the reserved terms of a deal, each of which counts as a broken condition.
 // For nil, it returns all that a deal can set.
-func (m *model) reservedTerms(broken set) (ids []string) {
+func (m *space) reservedTerms(broken set) (ids []string) {
 	for i, c := range m.conditions {
 		if c.kind == reserved && (broken == nil || broken.has(i)) {
 			ids = append(ids, c.tests[0].Term)
@@ -38,7 +38,7 @@ func (m *model) reservedTerms(broken set) (ids []string) {
 // passes reports whether a deal that breaks some conditions passes all stages, and whether it does
 // if the capitals consent of which the file does not say what they accept. Else these answer as in
 // the script, and a program objects.
-func (m *model) passes(broken set) (asInRun, ifConsent bool) {
+func (m *space) passes(broken set) (asInRun, ifConsent bool) {
 	stances := slices.Repeat([]policy.Stance{policy.Accepts}, len(m.judges))
 	for _, kind := range []string{walkAway, need, redLine} { // the last decides
 		for i, c := range m.conditions {
@@ -62,7 +62,7 @@ func (m *model) passes(broken set) (asInRun, ifConsent bool) {
 }
 
 // unscored returns the capitals that can vote, although the file does not say what they accept.
-func (m *model) unscored() (all []string) {
+func (m *space) unscored() (all []string) {
 	var text []terms.Setting
 	for _, id := range m.reservedTerms(nil) {
 		text = append(text, terms.Setting{Term: id})

@@ -3,18 +3,18 @@ package deals
 import (
 	"context"
 
-	"github.com/parley-sim/parley/scenarios"
+	prose "github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
-	"github.com/parley-sim/parley/sim/internal/explain/replay"
-	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/analyst/briefing"
+	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/explain/replay"
 	"github.com/parley-sim/parley/sim/report/chart"
-	prose "github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // reviewSection returns the answer for a script with several plans: the overview, and a row for each plan that fails.
-func reviewSection(ctx context.Context, s *scenarios.Scenario, r *briefing.Review) (chart.Section, error) {
+func reviewSection(ctx context.Context, s *model.Scenario, r *briefing.Review) (chart.Section, error) {
 	blocks := []chart.Block{chart.Para{Look: chart.Bold, Text: r.Overview}}
 	say := func(look chart.Look, paragraphs ...string) {
 		for _, p := range paragraphs {
@@ -44,7 +44,7 @@ func reviewSection(ctx context.Context, s *scenarios.Scenario, r *briefing.Revie
 }
 
 // effectOfFaults plays a scenario with its faults, and says which outcomes they change. It returns "" if they change none.
-func effectOfFaults(ctx context.Context, s *scenarios.Scenario) string {
+func effectOfFaults(ctx context.Context, s *model.Scenario) string {
 	const unknown = "They may change an outcome"
 	if len(sim.Programs(s)) > 0 { // an analysis starts no program
 		return unknown
@@ -53,14 +53,14 @@ func effectOfFaults(ctx context.Context, s *scenarios.Scenario) string {
 	if err != nil {
 		return unknown
 	}
-	w := report.WordsIn(s)
+	w := wording.WordsIn(s)
 	names := map[account.Cause][]string{}
 	for _, p := range account.WithoutReplays(run) {
 		names[p.Cause] = append(names[p.Cause], w.ListedPlan(p.View.ID))
 	}
 	switch {
 	case names[account.Fault] != nil:
-		return report.Clean("They change the outcome of " + prose.Join(names[account.Fault], "and"))
+		return wording.Clean("They change the outcome of " + prose.Join(names[account.Fault], "and"))
 	case names[account.MaybeFault] != nil:
 		return unknown
 	}

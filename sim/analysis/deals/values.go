@@ -6,9 +6,9 @@ import (
 	"math/big"
 	"slices"
 
+	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/report"
-	prose "github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // axis has the possible values of a term, numbered from 0. The values of a quantity with steps are
@@ -200,7 +200,7 @@ func (a *axis) spans() []span {
 
 // inWords writes the values of spans, such as "28.5 to 37 %". If the spans have no value, since the
 // deal leaves the term out, it writes "left out".
-func (a *axis) inWords(w report.Words, spans []span) string {
+func (a *axis) inWords(w wording.Words, spans []span) string {
 	last, unit := a.size-1, ""
 	if a.optional {
 		last--
@@ -210,7 +210,7 @@ func (a *axis) inWords(w report.Words, spans []span) string {
 	}
 	value := func(i uint64) string {
 		v, _ := a.value(i)
-		return report.Clean(w.Amount(a.term.ID, v))
+		return wording.Clean(w.Amount(a.term.ID, v))
 	}
 	ordered := a.term.Kind == terms.KindQuantity || a.term.Kind == terms.KindDuration && a.term.Durations == nil
 	// Between 10 and 20, withMiddles adds 15, which stands for all values between them. isMiddle

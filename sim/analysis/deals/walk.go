@@ -39,7 +39,7 @@ func (d *deal) extend(base *deal, a *axis, k int) {
 
 // setBroken finds out which conditions a deal breaks, and stores them in d.broken. It returns false
 // if a link between terms forbids the deal.
-func (m *model) setBroken(d *deal) bool {
+func (m *space) setBroken(d *deal) bool {
 	for i := range d.broken {
 		d.broken[i] = d.holds[i] ^ m.needs[i]
 	}
@@ -52,7 +52,7 @@ func (m *model) setBroken(d *deal) bool {
 }
 
 // newDeal returns a deal without any term. extend adds the terms.
-func (m *model) newDeal() *deal {
+func (m *space) newDeal() *deal {
 	full := func(n int) set { return slices.Repeat(set{0xff}, len(newSet(n))) }
 	conditions, links := len(m.conditions), len(m.scenario.Requirements)
 	d := &deal{scores: make([]terms.Number, len(m.scoredParties)), holds: full(conditions), broken: newSet(conditions), ifHolds: full(links), thenHolds: full(links)}
@@ -63,7 +63,7 @@ func (m *model) newDeal() *deal {
 // deals returns all deals that meet the links between terms, such as "if the troops stay, monitors
 // must come". It ends early if ctx ends. It uses the same memory for each deal, so callers must not
 // keep a deal.
-func (m *model) deals(ctx context.Context) iter.Seq[*deal] {
+func (m *space) deals(ctx context.Context) iter.Seq[*deal] {
 	return func(yield func(*deal) bool) {
 		partial := make([]*deal, len(m.axes)+1)
 		for i := range partial {
@@ -98,7 +98,7 @@ func (m *model) deals(ctx context.Context) iter.Seq[*deal] {
 
 // classes returns the value class of each term in the deal with this index: see deal.index. Each
 // class is an index of axis.classes.
-func (m *model) classes(index int) []int {
+func (m *space) classes(index int) []int {
 	all := make([]int, len(m.axes))
 	for i := len(m.axes) - 1; i >= 0; i-- {
 		all[i] = index % len(m.axes[i].classes)
@@ -108,7 +108,7 @@ func (m *model) classes(index int) []int {
 }
 
 // deal returns the combination of value classes that has this index: see deal.index.
-func (m *model) deal(index int) *deal {
+func (m *space) deal(index int) *deal {
 	d := m.newDeal()
 	for i, k := range m.classes(index) {
 		d.extend(d, &m.axes[i], k)
@@ -119,7 +119,7 @@ func (m *model) deal(index int) *deal {
 
 // dealsAt returns the deals with some indexes. Like the method deals, it uses the same memory for
 // each. From one deal to the next, it adds only the terms from the first that differs.
-func (m *model) dealsAt(indexes []int) iter.Seq[*deal] {
+func (m *space) dealsAt(indexes []int) iter.Seq[*deal] {
 	return func(yield func(*deal) bool) {
 		partial := []*deal{m.newDeal()}
 		for range m.axes {
@@ -144,4 +144,4 @@ func (m *model) dealsAt(indexes []int) iter.Seq[*deal] {
 }
 
 // accepted reports whether no capital has a reason to refuse a deal.
-func (m *model) accepted(d *deal) bool { return !d.broken.meets(m.reasons) }
+func (m *space) accepted(d *deal) bool { return !d.broken.meets(m.reasons) }

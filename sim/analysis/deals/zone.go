@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
-	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
-	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/analyst/briefing"
+	"github.com/parley-sim/parley/sim/analyst/feasible"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // Zone is the zone of possible agreement: the values of each term that the red lines, needs and
@@ -21,8 +21,8 @@ type Zone struct {
 	Linked    []Limit    `json:"linked"`    // the limits on several terms; none if they allow every combination of the values in Terms
 	Exact     bool       `json:"exact"`     // all limits were checked; false if there are too many combinations of values to check those in Linked
 
-	words    report.Words // writes names, terms and values for people
-	deadlock string       // the headline if every deal must leave out a term; else ""
+	words    wording.Words // writes names, terms and values for people
+	deadlock string        // the headline if every deal must leave out a term; else ""
 }
 
 // Range says which values of a term everybody can accept.
@@ -63,9 +63,9 @@ func (l *Limit) terms() []string {
 // limitsOf returns the red lines and needs of the capitals that vote, and the links between terms,
 // such as "if force is un, then troops is at least 5000". If several capitals have the same limit,
 // it is listed once.
-func limitsOf(s *scenarios.Scenario, votes func(capital string) bool) []Limit {
+func limitsOf(s *model.Scenario, votes func(capital string) bool) []Limit {
 	var all []Limit
-	words := report.WordsIn(s)
+	words := wording.WordsIn(s)
 	for _, x := range feasible.LimitsOf(s, votes) {
 		l := Limit{Capitals: []string{x.Capital}, Kind: string(x.Kind), Text: words.Tests(x.Tests), limit: x}
 		if x.Kind == feasible.Link {
@@ -84,7 +84,7 @@ func limitsOf(s *scenarios.Scenario, votes func(capital string) bool) []Limit {
 
 // FindZone returns the zone of possible agreement. It uses the red lines and needs of the capitals
 // that have a vote (see hasVote), and returns nil if these capitals have neither.
-func FindZone(s *scenarios.Scenario, o Options) (*Zone, error) {
+func FindZone(s *model.Scenario, o Options) (*Zone, error) {
 	votes := func(id string) bool { return hasVote(s, o, id) }
 	limits := limitsOf(s, votes)
 	if !slices.ContainsFunc(limits, func(l Limit) bool { return l.Kind != "link" }) {
@@ -101,7 +101,7 @@ func FindZone(s *scenarios.Scenario, o Options) (*Zone, error) {
 		}
 	}
 	clauses := feasible.NewClauses(s, own, nil)
-	z := &Zone{Possible: clauses.CanKeep(all...), Terms: []Range{}, Conflicts: []Conflict{}, Linked: []Limit{}, words: report.WordsIn(s)}
+	z := &Zone{Possible: clauses.CanKeep(all...), Terms: []Range{}, Conflicts: []Conflict{}, Linked: []Limit{}, words: wording.WordsIn(s)}
 	if o.progress(0.5); !z.Possible {
 		z.Conflicts, z.Exact = conflicts(clauses, limits, all), true
 		return z, nil
@@ -122,7 +122,7 @@ func FindZone(s *scenarios.Scenario, o Options) (*Zone, error) {
 		}
 	}
 	if leftOut != nil || feasible.RefuseEveryFullText(s, votes) {
-		z.deadlock = report.Clean(briefing.Deadlock(&s.Charter, leftOut))
+		z.deadlock = wording.Clean(briefing.Deadlock(&s.Charter, leftOut))
 	}
 	if z.Exact = clauses.Exact(); !combine || !z.Exact {
 		z.Linked = slices.DeleteFunc(limits, func(l Limit) bool { return len(l.terms()) < 2 })
@@ -134,7 +134,7 @@ func FindZone(s *scenarios.Scenario, o Options) (*Zone, error) {
 // options name, or whether the plan sets a term that is reserved to it. If the options name
 // neither, all plans count. If the file has no plans either, all capitals have a vote except
 // observers.
-func hasVote(s *scenarios.Scenario, o Options, capital string) bool {
+func hasVote(s *model.Scenario, o Options, capital string) bool {
 	used := map[string]bool{o.Procedure: true}
 	for _, p := range s.Plans {
 		if o.Procedure == "" && (o.Plan == "" || o.Plan == p.ID) {

@@ -10,11 +10,12 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report/chart"
 )
 
-func zoneOf(t interface{ Fatalf(string, ...any) }, text string) (*scenarios.Scenario, *Zone) {
+func zoneOf(t interface{ Fatalf(string, ...any) }, text string) (*model.Scenario, *Zone) {
 	s, err := scenarios.Parse("-", []byte(text))
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)

@@ -9,7 +9,7 @@ import (
 )
 
 // euPopulation has each member's share of the EU's population, in hundredths of a per cent: see
-// scenarios/eu-council-vote.yaml.
+// scenarios/votes/eu-council-vote.yaml.
 var euPopulation = []int64{1849, 1517, 1323, 1078, 833, 423, 401, 262, 242, 236, 234, 231, 213, 202, 143, 132, 125, 121, 119, 86, 64, 47,
 	42, 30, 21, 15, 12}
 

@@ -8,13 +8,13 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // Report is the analysis of the rules that a [Choice] selects: of each stage, and of each procedure
 // as a whole.
 type Report struct {
-	Scenario   *scenarios.Scenario
+	Scenario   *model.Scenario
 	Stages     []Part // one part or more for each stage: see Part
 	Procedures []Part // one part or more for each procedure as a whole: see Part
 }
@@ -51,18 +51,18 @@ type Choice struct {
 
 // Scenario analyses the rules that a [Choice] selects: first each stage alone, then each procedure
 // as a whole. It returns an error if a rule can never be met, or if ctx ends.
-func Scenario(ctx context.Context, s *scenarios.Scenario, choice Choice, o Options) (*Report, error) {
+func Scenario(ctx context.Context, s *model.Scenario, choice Choice, o Options) (*Report, error) {
 	return ScenarioWithProgress(ctx, s, choice, o, func(float64) {})
 }
 
 // ScenarioWithProgress is like [Scenario]. The function progress receives the share of the work
 // that is done: a number from 0 to 1.
-func ScenarioWithProgress(ctx context.Context, s *scenarios.Scenario, choice Choice, o Options, progress func(part float64)) (*Report, error) {
+func ScenarioWithProgress(ctx context.Context, s *model.Scenario, choice Choice, o Options, progress func(part float64)) (*Report, error) {
 	r, plans := &Report{s, []Part{}, []Part{}}, s.Plans
 	if choice.Procedure != "" || len(plans) == 0 { // analyse each procedure as for a plan without terms
 		plans = nil
 		for i := range s.Charter.Procedures {
-			plans = append(plans, scenarios.Plan{Draft: terms.Draft{Procedure: s.Charter.Procedures[i].Name}})
+			plans = append(plans, model.Plan{Draft: terms.Draft{Procedure: s.Charter.Procedures[i].Name}})
 		}
 	}
 	for i := range plans {
@@ -98,7 +98,7 @@ func ScenarioWithProgress(ctx context.Context, s *scenarios.Scenario, choice Cho
 
 // add adds to the report each stage that a plan must pass, and the procedure as a whole. If a term
 // of the plan is reserved to some capitals, these capitals must consent, too.
-func (r *Report) add(p *scenarios.Plan) error {
+func (r *Report) add(p *model.Plan) error {
 	proc := r.Scenario.Charter.Procedure(p.Draft.Procedure)
 	whole := Part{Procedure: proc.Name}
 	if p.ID != "" {

@@ -6,10 +6,10 @@ import (
 	"math/big"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/chart"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // Limits for the length of the text.
@@ -22,7 +22,7 @@ const (
 type gameWriter struct {
 	*Part
 	*Result
-	words  report.Words  // writes the names of capitals, the titles of plans, and rules
+	words  wording.Words // writes the names of capitals, the titles of plans, and rules
 	named  []terms.Group // the groups of capitals to which the scenario gives a name
 	vetoes []string      // ids of the capitals that can block alone
 }
@@ -34,7 +34,7 @@ func (r *Report) Sections() (answers, figures []chart.Section) {
 		if p.Name == "" && len(p.Stages) < 2 {
 			continue // the section of the only stage says the same
 		}
-		w := gameWriter{Part: &p, Result: p.Result, words: report.WordsIn(r.Scenario), named: r.Scenario.Charter.Groups}
+		w := gameWriter{Part: &p, Result: p.Result, words: wording.WordsIn(r.Scenario), named: r.Scenario.Charter.Groups}
 		for i := range w.Players {
 			if w.Players[i].Veto {
 				w.vetoes = append(w.vetoes, w.Players[i].ID)

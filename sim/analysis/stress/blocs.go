@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/explain/account"
 )
 
 // A bloc is the capitals that give the same answer in one vote. Each of them can stand in for the

@@ -6,13 +6,14 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/parley-sim/parley/node/advice"
-	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/child"
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/faultfile"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/explain/faultfile"
 )
 
 // shown is the finding that the text explains.
@@ -58,14 +59,14 @@ func (t *tester) showFirst(r *Result, file []byte) error {
 // fault before a move with a range of times, nor a timeout after a fault that follows a move of its time.
 func shifts(faults []faultfile.Fault) [][]faultfile.Fault {
 	all := [][]faultfile.Fault{faults}
-	if first := faults[0]; first.Kind != scenarios.FaultTimeout && first.At >= terms.Minute {
+	if first := faults[0]; first.Kind != model.FaultTimeout && first.At >= terms.Minute {
 		first.At -= terms.Minute
 		first.For += terms.Minute
 		all = append(all, append([]faultfile.Fault{first}, faults[1:]...))
 	}
 	for _, known := range slices.Clone(all) {
 		for i, x := range known {
-			if x.Kind == scenarios.FaultTimeout {
+			if x.Kind == model.FaultTimeout {
 				later := slices.Clone(known)
 				later[i].At += terms.Minute
 				all = append(all, later)
@@ -100,7 +101,7 @@ func (t *tester) stepLists(r *Result, faults []faultfile.Fault) (all [][]string)
 
 // playWith plays a file as "parley run --with" does. It returns no report if the steps cannot be added in that way.
 func (t *tester) playWith(file []byte, steps []string) (*sim.Report, error) {
-	s, _, err := scenarios.ParseWith("", file, "--with", steps...)
+	s, _, err := edit.ParseWith("", file, "--with", steps...)
 	if err != nil {
 		return nil, nil
 	}

@@ -10,22 +10,22 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/stress"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
-	"github.com/parley-sim/parley/sim/internal/explain/contrast"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
-	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/explain/contrast"
+	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // stressWith searches a file as "parley stress talks.yaml --seed SEED --with STEP" does. It returns the
 // text of the result, and the run without an added fault.
 func stressWith(t *testing.T, file string, o stress.Options, steps ...string) (string, *sim.Report) {
 	t.Helper()
-	s, withSteps, err := scenarios.ParseWith("talks.yaml", []byte(file), "--with", steps...)
+	s, withSteps, err := edit.ParseWith("talks.yaml", []byte(file), "--with", steps...)
 	if err != nil {
 		t.Fatalf("%v\n%s", err, file)
 	}
@@ -45,7 +45,7 @@ func runPrinted(t *testing.T, file, printed string) *sim.Report {
 	for _, with := range regexp.MustCompile(`'([^']*)'`).FindAllStringSubmatch(command[2], -1) {
 		steps = append(steps, with[1])
 	}
-	s, _, err := scenarios.ParseWith("talks.yaml", []byte(file), "--with", steps...)
+	s, _, err := edit.ParseWith("talks.yaml", []byte(file), "--with", steps...)
 	if err != nil {
 		t.Fatalf("%v\n%s", err, printed)
 	}
@@ -69,7 +69,7 @@ func checkCommand(t *testing.T, file, printed string, base *sim.Report) {
 	}
 	page := text.NewPage(text.Options{Width: 1000})
 	heading := regexp.MustCompile(`WITH TH.*`).FindString(printed)
-	report.WordsIn(base.Scenario).Contrast(contrast.OfCauses(base, run, now.ID)).Write(page, "  ", "AS WRITTEN", heading)
+	wording.WordsIn(base.Scenario).Contrast(contrast.OfCauses(base, run, now.ID)).Write(page, "  ", "AS WRITTEN", heading)
 	wantText(t, printed, page.String())
 	if now.Version > 0 && now.Outcome != terms.Open && now.Outcome != terms.Vetoed {
 		wantText(t, printed, fmt.Sprintf("v%d %s on", now.Version, strings.ToUpper(string(now.Outcome))))

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -28,7 +28,7 @@ func (c cores) limit(play Player) Player {
 		return nil // runs in this process wait for each other
 	}
 	playing := make(chan struct{}, cap(c))
-	return func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+	return func(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
 		playing <- struct{}{}
 		defer func() { <-playing }()
 		return play(ctx, s)

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // This file finds the plans that a fault stops because they depend on a plan of its finding.
@@ -39,7 +39,7 @@ func (f *Finding) namedChanges() []Change {
 }
 
 // neededBy returns the plans that a plan replaces, or that its conditions and those of its moves name.
-func neededBy(s *scenarios.Scenario, plan string) []string {
+func neededBy(s *model.Scenario, plan string) []string {
 	draft := &s.Plan(plan).Draft
 	ids := slices.Clone(draft.Replaces)
 	var add func(c *terms.Condition)

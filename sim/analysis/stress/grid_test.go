@@ -12,10 +12,11 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/stress"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
+	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 var (
@@ -24,12 +25,12 @@ var (
 	faultEvery = flag.Int("fault-every", 40, "about one in so many has a fault of its own")
 )
 
-func onRaft(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+func onRaft(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
 	return sim.Play(ctx, s, sim.Options{})
 }
 
 // quickly plays without messages where it can. The tests of sim compare that with real Raft.
-func quickly(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+func quickly(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
 	p, err := sim.Compile(s)
 	if err != nil {
 		return nil, err
@@ -42,7 +43,7 @@ func quickly(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
 	return r, err
 }
 
-func parse(t testing.TB, text string) *scenarios.Scenario {
+func parse(t testing.TB, text string) *model.Scenario {
 	t.Helper()
 	s, err := scenarios.Parse("", []byte(text))
 	if err != nil {
@@ -134,8 +135,8 @@ func grid(t *testing.T, text string, lengths ...terms.Duration) map[gridChange]t
 				for _, hours := range lengths {
 					at, length := start*terms.Hour, hours*terms.Hour
 					variant := *s
-					variant.Script = append([]scenarios.Step{{At: &scenarios.Span{Min: at, Max: at}, For: &length,
-						Fault: &scenarios.Fault{Kind: scenarios.FaultKind(kind), Capitals: []string{party.Capital}}}}, s.Script...)
+					variant.Script = append([]model.Step{{At: &model.Span{Min: at, Max: at}, For: &length,
+						Fault: &model.Fault{Kind: model.FaultKind(kind), Capitals: []string{party.Capital}}}}, s.Script...)
 					r, err := play(variant.Script)
 					if err != nil {
 						r = must(onRaft(t.Context(), &variant))
@@ -174,7 +175,7 @@ func checkFinding(t *testing.T, f *stress.Finding, play stress.Player) {
 		}
 	}
 	line := 1 + strings.Count(f.Text[:strings.Index(f.Text, f.Steps[0])], "\n")
-	added := slices.IndexFunc(s.Script, func(x scenarios.Step) bool { return x.Pos.Line == line && x.Fault != nil })
+	added := slices.IndexFunc(s.Script, func(x model.Step) bool { return x.Pos.Line == line && x.Fault != nil })
 	if length := s.Script[added].For; length != nil {
 		*length -= terms.Minute
 	} else {

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/faultfile"
+	"github.com/parley-sim/parley/sim/explain/faultfile"
 )
 
 // addLasting adds the faults that a finding would hide. The shortest fault for a change may make it only
@@ -50,7 +50,7 @@ func (s *search) addFirstLasting(c Change, hiding *Finding) error {
 
 // onlyHorizon reports whether a scenario with a fault owes all of some changes to the end of the run: in a longer one,
 // the plans would catch up, or would end in a way that these changes do not show.
-func (t *tester) onlyHorizon(faulty *scenarios.Scenario, changes []Change) (bool, error) {
+func (t *tester) onlyHorizon(faulty *model.Scenario, changes []Change) (bool, error) {
 	if slices.ContainsFunc(changes, func(c Change) bool { return c.isFinal() && c.Was.isFinal() }) {
 		return false, nil
 	}
@@ -70,7 +70,7 @@ func (t *tester) onlyHorizon(faulty *scenarios.Scenario, changes []Change) (bool
 }
 
 // playLonger plays a scenario with a horizon that leaves time for all that the longest fault delays.
-func (t *tester) playLonger(s *scenarios.Scenario) (*sim.Report, error) {
+func (t *tester) playLonger(s *model.Scenario) (*sim.Report, error) {
 	longer := *s
 	longer.Horizon *= 3
 	return t.replays.Play(t.ctx, &longer)

@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/faultfile"
-	"github.com/parley-sim/parley/sim/internal/explain/replay"
+	"github.com/parley-sim/parley/sim/explain/faultfile"
+	"github.com/parley-sim/parley/sim/explain/replay"
 )
 
 // If plans are separate, a start needs only the plans that are under way between it and the next start. No fault
@@ -17,7 +17,7 @@ import (
 
 // part is what the model plays for the lengths from one start: the file, or some of its plans.
 type part struct {
-	scenario *scenarios.Scenario
+	scenario *model.Scenario
 	replays  *replay.Player
 	base     *sim.Report // its run without an added fault
 }
@@ -50,18 +50,18 @@ func (s *search) narrowed(p probe) (part, *sim.Report) {
 }
 
 // scriptWith returns a scenario's script with a fault, for the model.
-func scriptWith(s *scenarios.Scenario, f faultfile.Fault) []scenarios.Step {
+func scriptWith(s *model.Scenario, f faultfile.Fault) []model.Step {
 	faults := []faultfile.Fault{f}
-	if f.Kind == scenarios.FaultCut { // the model must be told who has won the elections so far
-		faults = []faultfile.Fault{{Kind: scenarios.FaultChair, Capitals: f.Capitals[:1], At: f.At}, f}
+	if f.Kind == model.FaultCut { // the model must be told who has won the elections so far
+		faults = []faultfile.Fault{{Kind: model.FaultChair, Capitals: f.Capitals[:1], At: f.At}, f}
 	}
 	return faultfile.Script(s.Script, faults...)
 }
 
 // withOnly returns a scenario with only some of its plans and their moves, and without expectations.
-func withOnly(s scenarios.Scenario, keeps func(plan string) bool) *scenarios.Scenario {
-	s.Plans = slices.DeleteFunc(slices.Clone(s.Plans), func(x scenarios.Plan) bool { return !keeps(x.ID) })
-	s.Script = slices.DeleteFunc(slices.Clone(s.Script), func(x scenarios.Step) bool {
+func withOnly(s model.Scenario, keeps func(plan string) bool) *model.Scenario {
+	s.Plans = slices.DeleteFunc(slices.Clone(s.Plans), func(x model.Plan) bool { return !keeps(x.ID) })
+	s.Script = slices.DeleteFunc(slices.Clone(s.Script), func(x model.Step) bool {
 		return x.Move != nil && !keeps(x.Move.Plan)
 	})
 	s.Expect = nil
@@ -69,7 +69,7 @@ func withOnly(s scenarios.Scenario, keeps func(plan string) bool) *scenarios.Sce
 }
 
 // plansBefore returns the plans that have a step before a time, or any step if that time is 0.
-func plansBefore(s *scenarios.Scenario, end terms.Duration) map[string]bool {
+func plansBefore(s *model.Scenario, end terms.Duration) map[string]bool {
 	all := map[string]bool{}
 	for i := range s.Script {
 		if x := &s.Script[i]; x.Move != nil && (end == 0 || x.At.Min < end) {
@@ -100,8 +100,8 @@ func plansFrom(r *sim.Report, from terms.Instant) map[string]bool {
 
 // hasSeparatePlans reports whether each plan would fare the same without the others. It names what is
 // allowed, so that a new kind of step or plan counts as a link.
-func hasSeparatePlans(s *scenarios.Scenario) bool {
-	isLinked := func(p scenarios.Plan) bool {
+func hasSeparatePlans(s *model.Scenario) bool {
+	isLinked := func(p model.Plan) bool {
 		d := &p.Draft
 		allowed := terms.Draft{Title: d.Title, Procedure: d.Procedure, Terms: d.Terms}
 		if !s.RunsOn { // otherwise any open plan can prolong the run until the agreement has expired
@@ -110,12 +110,12 @@ func hasSeparatePlans(s *scenarios.Scenario) bool {
 		return !reflect.DeepEqual(*d, allowed)
 	}
 	plainVerbs := []terms.Verb{terms.VerbPropose, terms.VerbAmend, terms.VerbSay}
-	links := func(x scenarios.Step) bool {
+	links := func(x model.Step) bool {
 		m := x.Move
 		isPlain := m == nil || m.If == nil && (m.IsAnswer() || slices.Contains(plainVerbs, m.Verb))
 		return !isPlain || x.At == nil || x.When != nil
 	}
-	hasPolicy := func(p scenarios.Party) bool { return p.Policy != nil }
+	hasPolicy := func(p model.Party) bool { return p.Policy != nil }
 	isScripted := !slices.ContainsFunc(s.Parties, hasPolicy) && !drawsTimes(s)
 	return isScripted && !slices.ContainsFunc(s.Plans, isLinked) && !slices.ContainsFunc(s.Script, links)
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/parley-sim/parley/sim/internal/explain/replay"
+	"github.com/parley-sim/parley/sim/explain/replay"
 )
 
 // The model says for each capital whether it can be down throughout, and Raft checks each yes. In a file without

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
-	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 var headings = map[Effect]string{
@@ -57,7 +57,7 @@ func (r *Result) writeFindings(page *text.Page, heading, folder string, chosen f
 	}
 }
 
-func (r *Result) words() report.Words { return report.WordsIn(r.scenario) }
+func (r *Result) words() wording.Words { return wording.WordsIn(r.scenario) }
 
 func only(wanted bool, s string) string {
 	if wanted {

@@ -2,12 +2,12 @@ package stress
 
 import (
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
 // reachOf returns until when a fault must last to cover a run. One without a fixed horizon would wait for each deadline of its votes.
-func reachOf(s *scenarios.Scenario, r *sim.Report) terms.Duration {
+func reachOf(s *model.Scenario, r *sim.Report) terms.Duration {
 	if !s.RunsOn {
 		return s.Horizon
 	}

@@ -8,10 +8,10 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/analysis/stress"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
-	"github.com/parley-sim/parley/sim/internal/testing/grown"
-	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/simtest/grown"
 )
 
 // Cedar's consent is late, too, but it is for version 1, which fails anyway.
@@ -29,7 +29,7 @@ script:
   - {at: day 6, propose: swap, by: dale}
   - {at: day 7, consent: swap, by: [ash, birch, cedar, elm]}
 `, quickly)
-	wantText(t, report.Clean(shortText(r)),
+	wantText(t, wording.Clean(shortText(r)),
 		"Cedar down day 2 3d1m Cedar's amendment misses the deadline truce rejected, swap not in force")
 	wantText(t, verbose,
 		"day 2, 00:00: truce is rejected; swap is still not in force at the end (for truce, Cedar's amendment misses the deadline).")
@@ -95,7 +95,7 @@ func checkCause(t *testing.T, where, effect string, deciding []account.Hindrance
 		}
 	}
 	for _, h := range deciding {
-		if noun, _, _ := strings.Cut(report.MoveNoun(&h.Move), " "); !strings.Contains(effect, noun) {
+		if noun, _, _ := strings.Cut(wording.MoveNoun(&h.Move), " "); !strings.Contains(effect, noun) {
 			t.Errorf("%s: the effect %q lacks the %s of %s", where, effect, noun, h.Move.Capital)
 		}
 	}
@@ -113,7 +113,7 @@ script:
   - {at: day 3, consent: truce, by: c}
   - {at: day 5, extend: truce, for: 10d, by: [a, b]}
 `, quickly)
-	table, others, _ := strings.Cut(report.Clean(shortText(r)), "To see this run")
+	table, others, _ := strings.Cut(wording.Clean(shortText(r)), "To see this run")
 	wantText(t, table, "B's consent day 2")
 	wantText(t, table, "C's consent day 3, after adoption")
 	wantText(t, others, "not extended")

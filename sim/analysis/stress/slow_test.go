@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/stress"
 )
@@ -16,7 +16,7 @@ import (
 func TestASlowLinkThatRaftWaitsForCostsFewRuns(t *testing.T) {
 	search := func(step string) (findings []string, runs int64) {
 		var n atomic.Int64
-		play := func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+		play := func(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
 			n.Add(1)
 			return quickly(ctx, s)
 		}
@@ -41,7 +41,7 @@ func TestASlowLinkThatRaftWaitsForCostsFewRuns(t *testing.T) {
 
 // countingRaft returns a player that counts its runs.
 func countingRaft(runs *atomic.Int64) stress.Player {
-	return func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+	return func(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
 		runs.Add(1)
 		return onRaft(ctx, s)
 	}

@@ -13,8 +13,8 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/analysis/stress"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
-	"github.com/parley-sim/parley/sim/internal/testing/golden"
+	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/simtest/golden"
 )
 
 var allStored = flag.Bool("all-stored", false, "let TestTheSavingsLoseNoFinding search all 100 files")

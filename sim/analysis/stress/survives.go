@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/explain/faultfile"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/explain/faultfile"
 )
 
 // The findings are those of a file in which elections may have fixed winners.

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/faultfile"
-	"github.com/parley-sim/parley/sim/internal/explain/replay"
+	"github.com/parley-sim/parley/sim/explain/faultfile"
+	"github.com/parley-sim/parley/sim/explain/replay"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
@@ -101,7 +101,7 @@ func (t *tester) byUrgency(targets []*search) []*search {
 }
 
 // namedByRules returns the capitals that a rule, a duty or a list of some members names. One can occur twice.
-func namedByRules(s *scenarios.Scenario) (ids []string) {
+func namedByRules(s *model.Scenario) (ids []string) {
 	var addRule func(terms.Rule)
 	addRule = func(rule terms.Rule) {
 		ids = slices.Concat(ids, rule.Capitals, rule.Among)
@@ -175,7 +175,7 @@ func (t *tester) voters() (ids []string) {
 // stops sooner. It returns false for the leader's link to itself.
 func (s *search) fault(start terms.Duration) (f faultfile.Fault, possible bool) {
 	rest := (reachOf(s.file.Scenario, s.base) - start) / terms.Minute * terms.Minute
-	f = faultfile.Fault{Kind: scenarios.FaultKind(s.kind), Capitals: []string{s.capital}, At: start, For: rest + terms.Minute}
+	f = faultfile.Fault{Kind: model.FaultKind(s.kind), Capitals: []string{s.capital}, At: start, For: rest + terms.Minute}
 	possible = true
 	switch s.kind {
 	case Cut:
@@ -184,7 +184,7 @@ func (s *search) fault(start terms.Duration) (f faultfile.Fault, possible bool) 
 	case Partition:
 		f.Capitals, f.Sides = nil, [][]string{s.side, s.allBut(s.side)}
 	case Quorum: // if it never came back, the outcome would be unknown, which is no news
-		f.Kind, f.Capitals, f.For, possible = scenarios.FaultIsolate, s.voters(), rest, rest > 0
+		f.Kind, f.Capitals, f.For, possible = model.FaultIsolate, s.voters(), rest, rest > 0
 	}
 	if s.longest != 0 {
 		f.For = min(f.For, s.longest)
@@ -196,13 +196,13 @@ func (s *search) fault(start terms.Duration) (f faultfile.Fault, possible bool) 
 // at which the capital moves, or hears something new that it must answer. If the fault can hinder other
 // capitals, all other moments can matter, too.
 func (s *search) starts() (likely, others []terms.Duration) {
-	all := s.withLastMinutes(s.moments(s.base, func(*sim.Item) bool { return true }), func(*scenarios.Fault) bool { return true })
+	all := s.withLastMinutes(s.moments(s.base, func(*sim.Item) bool { return true }), func(*model.Fault) bool { return true })
 	if s.kind == Quorum {
 		return s.possible(all), nil
 	}
 	hasPolicy := s.hasPolicy(anyPolicy)
 	needsNews := hasPolicy || s.kind != Crash && !s.file.Scenario.AnswersWait // the script answers the text that its node has
-	hearsAll := s.hasPolicy(func(p *scenarios.Policy) bool { return p.Bargains })
+	hearsAll := s.hasPolicy(func(p *model.Policy) bool { return p.Bargains })
 	likely = s.moments(s.base, func(it *sim.Item) bool {
 		hears := hearsAll || needsNews && slices.ContainsFunc(it.Events, isNews)
 		missesEnd := hasPolicy && s.kind != Crash && s.closesWithoutTarget(it)
@@ -250,7 +250,7 @@ func isNews(e terms.Event) bool {
 
 // withLastMinutes adds to some moments the minute before each chosen fault of the file. What has waited
 // for a repair, or for another leader, is recorded at once, so only a fault that begins sooner can prolong the wait.
-func (s *search) withLastMinutes(moments []terms.Duration, chosen func(*scenarios.Fault) bool) []terms.Duration {
+func (s *search) withLastMinutes(moments []terms.Duration, chosen func(*model.Fault) bool) []terms.Duration {
 	all := slices.Clone(moments)
 	for _, at := range s.moments(s.base, func(it *sim.Item) bool { return it.Kind == sim.ItemFault && chosen(it.Fault) }) {
 		if at >= terms.Minute {
@@ -271,10 +271,10 @@ func (s *search) canHinderOthers() bool {
 		}
 	}
 	for _, step := range s.file.Scenario.Script {
-		if step.Fault == nil || isRepair(step.Fault) || step.Fault.Kind == scenarios.FaultSlow && s.replays.IgnoresDelays() {
+		if step.Fault == nil || isRepair(step.Fault) || step.Fault.Kind == model.FaultSlow && s.replays.IgnoresDelays() {
 			continue
 		}
-		takesOutNodes := step.Fault.Kind == scenarios.FaultCrash || step.Fault.Kind == scenarios.FaultIsolate
+		takesOutNodes := step.Fault.Kind == model.FaultCrash || step.Fault.Kind == model.FaultIsolate
 		if !takesOutNodes || step.Fault.NamesLeader(&s.file.Scenario.Charter) {
 			return true
 		}
@@ -295,19 +295,19 @@ func (s *search) possible(starts []terms.Duration) []terms.Duration {
 
 // meetsScriptedFault reports whether a fault of the file can hinder a capital of the target.
 func (s *search) meetsScriptedFault() bool {
-	hits := func(x scenarios.Step) bool { return x.Fault != nil && slices.ContainsFunc(x.Fault.Capitals, s.hits) }
+	hits := func(x model.Step) bool { return x.Fault != nil && slices.ContainsFunc(x.Fault.Capitals, s.hits) }
 	file := s.file.Scenario
 	return replay.HasFaults(file) && (s.canHinderOthers() || slices.ContainsFunc(file.Script, hits))
 }
 
 // hasPolicy reports whether a capital of the target has a policy that passes a test.
-func (s *search) hasPolicy(test func(*scenarios.Policy) bool) bool {
-	return slices.ContainsFunc(s.file.Scenario.Parties, func(p scenarios.Party) bool {
+func (s *search) hasPolicy(test func(*model.Policy) bool) bool {
+	return slices.ContainsFunc(s.file.Scenario.Parties, func(p model.Party) bool {
 		return s.hits(p.Capital) && p.Policy != nil && test(p.Policy)
 	})
 }
 
-func anyPolicy(*scenarios.Policy) bool { return true }
+func anyPolicy(*model.Policy) bool { return true }
 
 // moments returns the start, and when the chosen items of a run and their events happen.
 func (t *tester) moments(r *sim.Report, chosen func(*sim.Item) bool) []terms.Duration {

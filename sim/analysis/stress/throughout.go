@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
-	"github.com/parley-sim/parley/sim/internal/explain/faultfile"
+	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/explain/faultfile"
 )
 
 // playThroughout finds out whether a capital can be down from the start to the end. Only real Raft can say yes.
@@ -47,7 +47,7 @@ func (s *search) playThroughout() error {
 // downThroughout returns a crash without an end. A run without a fixed horizon would wait for any end,
 // and the capital's delayed moves would then count after all.
 func downThroughout(id string) faultfile.Fault {
-	return faultfile.Fault{Kind: scenarios.FaultCrash, Capitals: []string{id}, Stays: true}
+	return faultfile.Fault{Kind: model.FaultCrash, Capitals: []string{id}, Stays: true}
 }
 
 // canDoWithout reports whether a run in which a capital is down has the same outcomes. That capital cannot join an
@@ -68,7 +68,7 @@ func (t *tester) canDoWithout(id string, r *sim.Report) bool {
 func (s *search) noteThroughout(r *sim.Report) {
 	s.isUnbound = len(s.changesIn(r)) > 0
 	s.restarted = slices.ContainsFunc(r.Timeline, func(it sim.Item) bool {
-		isRestart := it.Kind == sim.ItemFault && it.Fault.Kind == scenarios.FaultRestart
+		isRestart := it.Kind == sim.ItemFault && it.Fault.Kind == model.FaultRestart
 		return isRestart && slices.Contains(it.Fault.Capitals, s.capital)
 	})
 }

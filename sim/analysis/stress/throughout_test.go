@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/stress"
 )
@@ -45,8 +45,8 @@ func TestWhoCanBeDown(t *testing.T) {
 
 func TestOneRunChecksAllFollowersWithTheSameMoves(t *testing.T) {
 	var runs atomic.Int64
-	play := func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
-		if slices.ContainsFunc(s.Script, func(x scenarios.Step) bool { return x.Fault != nil && !x.HasEnd() }) {
+	play := func(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
+		if slices.ContainsFunc(s.Script, func(x model.Step) bool { return x.Fault != nil && !x.HasEnd() }) {
 			runs.Add(1)
 		}
 		return quickly(ctx, s)

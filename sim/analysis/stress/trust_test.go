@@ -9,11 +9,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/stress"
-	"github.com/parley-sim/parley/sim/report/text"
 )
 
 func surviving(t *testing.T, file string, length terms.Duration) *stress.Result {
@@ -144,9 +144,9 @@ func TestSurvivingTriesWhomARuleNames(t *testing.T) {
 
 func TestAFindingNeedsRealRaft(t *testing.T) {
 	// This Raft is not hindered by any fault, unlike the runs without messages.
-	unhindered := func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+	unhindered := func(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
 		faultless := *s
-		faultless.Script = slices.DeleteFunc(slices.Clone(s.Script), func(x scenarios.Step) bool { return x.Fault != nil })
+		faultless.Script = slices.DeleteFunc(slices.Clone(s.Script), func(x model.Step) bool { return x.Fault != nil })
 		return quickly(ctx, &faultless)
 	}
 	if len(surviving(t, talks+waiting, terms.Day).Findings) == 0 {
@@ -161,7 +161,7 @@ func TestAFindingNeedsRealRaft(t *testing.T) {
 func TestAnInterruptedSearchKeepsItsFindings(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	play := func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+	play := func(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
 		if ctx.Err() != nil {
 			return nil, ctx.Err()
 		}

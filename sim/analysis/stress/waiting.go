@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/faultfile"
+	"github.com/parley-sim/parley/sim/explain/faultfile"
 )
 
 // The search is of the file as it is written. This file says what answers_wait would change in its result.
@@ -62,11 +62,11 @@ func (t *tester) compareWithWaiting(r *Result) error {
 }
 
 // ownLine returns the line of the user's file for a move in the file of a finding.
-func (r *Result) ownLine(f *Finding, pos scenarios.Position) int {
-	moves := func(s *scenarios.Scenario) []scenarios.Step {
-		return slices.DeleteFunc(slices.Clone(s.Script), func(x scenarios.Step) bool { return x.Move == nil })
+func (r *Result) ownLine(f *Finding, pos model.Position) int {
+	moves := func(s *model.Scenario) []model.Step {
+		return slices.DeleteFunc(slices.Clone(s.Script), func(x model.Step) bool { return x.Move == nil })
 	}
-	i := slices.IndexFunc(moves(f.run.file.Scenario), func(x scenarios.Step) bool { return x.Pos == pos })
+	i := slices.IndexFunc(moves(f.run.file.Scenario), func(x model.Step) bool { return x.Pos == pos })
 	return r.scenario.LineInFile(moves(r.scenario)[i].Pos.Line)
 }
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/advice"
+	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim/report/chart"
-	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // notes are the labelled lines below the tables of an answer.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/explain/overview"
+	"github.com/parley-sim/parley/sim/explain/overview"
 	"github.com/parley-sim/parley/sim/report/chart"
 )
 

@@ -12,14 +12,16 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
+	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/report/chart"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // randomSweep has a file with placeholders, so that a single run needs none of the code that applies inputs.
@@ -118,7 +120,7 @@ func (w randomSweep) single(run int) singleRun {
 	source := []byte(w.filled(inputs, w.Variant(run).Horizon))
 	s, err := scenarios.Parse("talks.yaml", source)
 	check(w.t, err)
-	var vote scenarios.Vote
+	var vote edit.Vote
 	if inputs["rule"] != "" {
 		vote.Rule = new(inputs["rule"])
 	}
@@ -126,12 +128,12 @@ func (w randomSweep) single(run int) singleRun {
 		vote.Veto = strings.Split(strings.Trim(inputs["veto"], "[]"), ",")
 	}
 	if vote.Rule != nil || vote.Veto != nil {
-		changed, err := scenarios.WithVote(s, source, "", vote)
+		changed, err := edit.WithVote(s, source, "", vote)
 		check(w.t, err)
 		s = changed.Scenario
 	}
 	for _, step := range w.Variant(run).Script {
-		if step.Fault != nil && step.Pos == (scenarios.Position{}) { // a random fault
+		if step.Fault != nil && step.Pos == (model.Position{}) { // a random fault
 			s.Script = append(s.Script, step)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/explain/account"
 )
 
 // Blocker is a capital that blocked a plan: by a veto, an objection or a missing consent. A missing

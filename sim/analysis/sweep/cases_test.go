@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 	"github.com/parley-sim/parley/sim/report/chart"
@@ -97,7 +97,7 @@ func TestATechnicalFailureHasItsOwnRow(t *testing.T) {
 
 func TestAFileThatPassesIsNoFailedExample(t *testing.T) {
 	w := sweepWith(t, sweep.Config{Text: slowSouth, Runs: 2, Direct: true, Vary: []string{"window=1d,2d"}})
-	name, _, err := w.FailedExample(t.Context(), 1, func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+	name, _, err := w.FailedExample(t.Context(), 1, func(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
 		if s.ID != w.Base.ID { // the saved file
 			s = w.Base
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -45,7 +46,7 @@ script: [{at: 0h..2d, propose: deal, by: a}, {when: {plan: deal, is: adopted}, a
 			t.Fatalf("run %d: %v", run, err)
 		}
 		var hashes [2][32]byte
-		for i, s := range []*scenarios.Scenario{file.Scenario, w.Variant(run)} {
+		for i, s := range []*model.Scenario{file.Scenario, w.Variant(run)} {
 			r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
 			if err != nil {
 				t.Fatal(err)
@@ -66,10 +67,10 @@ procedures: {talks: {stages: [{members: [kyiv, moscow], rule: unanimous, window:
 plans: {truce: {title: Truce}}
 script: [{at: 0h, propose: truce, by: london}, {at: 1d, consent: truce, by: kyiv}, {at: 1d12h, consent: truce, by: moscow}]
 `, 12, "crashes=1/d for 1h..2d", "partitions=0.5/d")
-	play := func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+	play := func(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
 		return sim.Play(ctx, s, sim.Options{})
 	}
-	played := func(s *scenarios.Scenario) *sim.Report {
+	played := func(s *model.Scenario) *sim.Report {
 		r, err := play(t.Context(), s)
 		if err != nil {
 			t.Fatal(err)

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/node/advice"
+	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/sim/report/chart"
 )
 

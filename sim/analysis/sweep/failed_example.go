@@ -7,15 +7,16 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/faultfile"
+	"github.com/parley-sim/parley/sim/explain/faultfile"
 )
 
 // FailedExample returns a scenario file with the inputs, seed, faults and expectations of a failed run, and a name
 // for the file. It plays both the run and the file, and returns an error unless they fail the same expectations.
 func (w *Sweep) FailedExample(ctx context.Context, run int,
-	play func(context.Context, *scenarios.Scenario) (*sim.Report, error)) (name, text string, err error) {
+	play func(context.Context, *model.Scenario) (*sim.Report, error)) (name, text string, err error) {
 	if w.first && !w.onlySeedVaries() {
 		return "", "", errors.New("an early version of parley played it, which drew its inputs differently")
 	}
@@ -48,7 +49,7 @@ func (w *Sweep) wholeFileOf(run int, id string) (*faultfile.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	places := scenarios.Locate("", []byte(w.Text))
+	places := edit.Locate("", []byte(w.Text))
 	var expect []string
 	for i := range w.Base.Expect {
 		if written, ok := places.Written("expect", strconv.Itoa(i)); ok {

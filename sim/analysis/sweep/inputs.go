@@ -13,7 +13,8 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/explain/faultfile"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/explain/faultfile"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
@@ -28,21 +29,21 @@ type input struct {
 	example  string                    // values that --vary could give, such as 6h..48h; for error messages
 	read     func(values string) error // reads the values that --vary gives, and sets fields such as count, text and apply; for the seed, it sets none
 
-	spec   string                                // the whole value of --vary, such as window=6h..48h
-	values string                                // the text after "=" in --vary, such as 6h..48h; "any" for the seed
-	random uint64                                // seed from which its values are drawn
-	count  uint64                                // number of values, all equally likely; 0 for random faults, where x is the seed from which they are drawn
-	text   func(x uint64) string                 // writes value number x for reports and results files; for faults, it writes how many there are
-	shown  func(x uint64) string                 // writes a value for a table; nil: like text
-	isJSON bool                                  // whether text returns a number, "true" or "false": JSON writes these without quotes
-	apply  func(s *scenarios.Scenario, x uint64) // sets value number x in a scenario
-	last   bool                                  // it is applied after the other inputs, since it builds on them
-	perRun float64                               // for random faults: how many a run has on average
-	faults func(x uint64) []faultfile.Fault      // for random faults: those of value number x; otherwise nil
+	spec   string                            // the whole value of --vary, such as window=6h..48h
+	values string                            // the text after "=" in --vary, such as 6h..48h; "any" for the seed
+	random uint64                            // seed from which its values are drawn
+	count  uint64                            // number of values, all equally likely; 0 for random faults, where x is the seed from which they are drawn
+	text   func(x uint64) string             // writes value number x for reports and results files; for faults, it writes how many there are
+	shown  func(x uint64) string             // writes a value for a table; nil: like text
+	isJSON bool                              // whether text returns a number, "true" or "false": JSON writes these without quotes
+	apply  func(s *model.Scenario, x uint64) // sets value number x in a scenario
+	last   bool                              // it is applied after the other inputs, since it builds on them
+	perRun float64                           // for random faults: how many a run has on average
+	faults func(x uint64) []faultfile.Fault  // for random faults: those of value number x; otherwise nil
 
 	value func(x uint64) terms.Value // returns value number x; nil unless readValues has read the input
 	term  string                     // the id of the term that the input sets, or ""
-	lasts scenarios.Span             // for random faults: how long each lasts
+	lasts model.Span                 // for random faults: how long each lasts
 
 	untried string // a sentence about values, nodes or links that no run has, although the input seems to cover them; or ""
 
@@ -152,7 +153,7 @@ func (w *Sweep) possibleInputs() []*input {
 	s := w.Base
 	seed := &input{keys: []string{"seed"}, replaces: []string{"seed"}, count: 1 << 53, isJSON: true,
 		text:    func(x uint64) string { return strconv.FormatUint(x, 10) },
-		apply:   func(s *scenarios.Scenario, x uint64) { s.Seed = int64(x) },
+		apply:   func(s *model.Scenario, x uint64) { s.Seed = int64(x) },
 		classOf: func(uint64) int { return 0 },
 		read: func(values string) error {
 			if values != "" {
@@ -191,7 +192,7 @@ func (w *Sweep) possibleInputs() []*input {
 // termInput returns the input that sets a term in the texts of some plans. The key is its name in
 // --vary: "truce.duration" for one plan, or "duration" for all plans that set this term. The plans
 // are given by their indexes.
-func termInput(s *scenarios.Scenario, key string, t terms.Term, plans ...int) *input {
+func termInput(s *model.Scenario, key string, t terms.Term, plans ...int) *input {
 	var durations []string // those that the term allows; none if it allows any duration
 	for _, d := range t.Durations {
 		durations = append(durations, d.String())
@@ -209,7 +210,7 @@ func termInput(s *scenarios.Scenario, key string, t terms.Term, plans ...int) *i
 		in.replaces = append(in.replaces, termInPlan(t.ID, s.Plans[i].ID))
 	}
 	in.read = func(values string) error {
-		return in.readValues(s, &t, values, func(v *scenarios.Scenario, x terms.Value) {
+		return in.readValues(s, &t, values, func(v *model.Scenario, x terms.Value) {
 			for _, i := range plans {
 				d := &v.Plans[i].Draft
 				at, found := slices.BinarySearchFunc(d.Terms, t.ID, func(x terms.Setting, id string) int { return strings.Compare(x.Term, id) })
@@ -229,7 +230,7 @@ func termInPlan(term, plan string) string { return term + " in plan " + plan }
 // readValues reads the values that --vary gives for an input: a range of numbers or durations, or a
 // list. The term t says which values are allowed. The function setValue writes one of these values
 // into a scenario.
-func (in *input) readValues(s *scenarios.Scenario, t *terms.Term, values string, setValue func(*scenarios.Scenario, terms.Value)) error {
+func (in *input) readValues(s *model.Scenario, t *terms.Term, values string, setValue func(*model.Scenario, terms.Value)) error {
 	from, to, isRange, err := scenarios.SplitRange(values, t.Kind)
 	isRange = isRange && (t.Kind == terms.KindQuantity || t.Kind == terms.KindDuration)
 	items := []string{from, to}
@@ -280,7 +281,7 @@ func (in *input) readValues(s *scenarios.Scenario, t *terms.Term, values string,
 	in.isJSON = t.Kind == terms.KindQuantity || t.Kind == terms.KindFlag
 	in.value = value
 	in.text = func(x uint64) string { return value(x).String() }
-	in.apply = func(s *scenarios.Scenario, x uint64) { setValue(s, value(x)) }
+	in.apply = func(s *model.Scenario, x uint64) { setValue(s, value(x)) }
 	in.classify()
 	return nil
 }
@@ -303,7 +304,7 @@ func stepOf(t *terms.Term, low, high int64) int64 {
 
 // valueOf reads one of the values that --vary gives. They are written as in a scenario file, but an
 // option of a choice never needs quotes.
-func (in *input) valueOf(s *scenarios.Scenario, t *terms.Term, item string) (terms.Value, error) {
+func (in *input) valueOf(s *model.Scenario, t *terms.Term, item string) (terms.Value, error) {
 	if slices.Contains(t.Options, item) {
 		return terms.Choice(item), nil
 	}

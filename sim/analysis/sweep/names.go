@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // keyCalled returns the one key that a word spells with names in place of ids, as in "New Delhi.walk_away",
@@ -44,7 +45,7 @@ func spells(word string, parts []string, names map[string][]string) bool {
 }
 
 // namesByID has the names that are more than a spelling of their id.
-func namesByID(s *scenarios.Scenario) map[string][]string {
+func namesByID(s *model.Scenario) map[string][]string {
 	names := map[string][]string{}
 	add := func(id, name string) {
 		if scenarios.MatchKey(name) != scenarios.MatchKey(id) {

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report/chart"
 )
 
@@ -27,7 +27,7 @@ Then give each plan one of them, as in "procedure: majority".`
 
 // procedureInputs returns the inputs for the procedure of the i-th plan, and for its window. A term
 // with the same name keeps its key.
-func procedureInputs(s *scenarios.Scenario, i int) []*input {
+func procedureInputs(s *model.Scenario, i int) []*input {
 	var names []string
 	for _, p := range s.Charter.Procedures {
 		names = append(names, p.Name)
@@ -39,11 +39,11 @@ func procedureInputs(s *scenarios.Scenario, i int) []*input {
 	procedure, window := newInput(procedureKey, strings.Join(names, ",")), newInput(windowKey, "10d..60d")
 	procedure.read = func(values string) error {
 		return procedure.readValues(s, &terms.Term{ID: procedureKey, Kind: terms.KindChoice, Options: names}, values,
-			func(v *scenarios.Scenario, x terms.Value) { v.Plans[i].Draft.Procedure = x.Choice })
+			func(v *model.Scenario, x terms.Value) { v.Plans[i].Draft.Procedure = x.Choice })
 	}
 	window.last, window.read = true, func(values string) error {
 		t := &terms.Term{ID: windowKey, Kind: terms.KindDuration, Step: terms.Number(terms.Day)}
-		if err := window.readValues(s, t, values, func(v *scenarios.Scenario, x terms.Value) { setWindow(v, s.Horizon, i, x.Duration) }); err != nil {
+		if err := window.readValues(s, t, values, func(v *model.Scenario, x terms.Value) { setWindow(v, s.Horizon, i, x.Duration) }); err != nil {
 			return err
 		}
 		if window.text(0) == terms.Duration(0).String() {
@@ -56,11 +56,11 @@ func procedureInputs(s *scenarios.Scenario, i int) []*input {
 
 // setWindow gives each stage of the i-th plan a window. Other plans keep theirs. If the stages now
 // take longer, the horizon of the file grows by as much, so that the run does not cut them short.
-func setWindow(s *scenarios.Scenario, horizon terms.Duration, i int, window terms.Duration) {
+func setWindow(s *model.Scenario, horizon terms.Duration, i int, window terms.Duration) {
 	draft := &s.Plans[i].Draft
 	all := slices.Clone(s.Charter.Procedures)
 	at := slices.IndexFunc(all, func(p terms.Procedure) bool { return p.Name == draft.Procedure })
-	if slices.ContainsFunc(s.Plans, func(p scenarios.Plan) bool { return p.ID != s.Plans[i].ID && p.Draft.Procedure == draft.Procedure }) {
+	if slices.ContainsFunc(s.Plans, func(p model.Plan) bool { return p.ID != s.Plans[i].ID && p.Draft.Procedure == draft.Procedure }) {
 		all, at = append(all, all[at]), len(all)
 		for s.Charter.Procedure(all[at].Name) != nil {
 			all[at].Name += fmt.Sprintf("-%d", i+1)

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/parley-sim/parley/node/advice"
-	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 func (w *Sweep) seedVaries() bool { return slices.ContainsFunc(w.inputs, (*input).isSeed) }
@@ -21,8 +21,8 @@ func (w *Sweep) runsCanDiffer() bool {
 func (w *Sweep) seededParts() (parts []string) {
 	s := w.Variant(1) // an input can replace a random time
 	variesBargaining := func(in *input) bool { return slices.Contains(in.keys[1:], "bargains") }
-	isLossy := func(x scenarios.Step) bool { return x.Fault != nil && x.Fault.Kind == scenarios.FaultDrop }
-	isAboutRaft := func(x scenarios.Expectation) bool { return x.AboutNodes() }
+	isLossy := func(x model.Step) bool { return x.Fault != nil && x.Fault.Kind == model.FaultDrop }
+	isAboutRaft := func(x model.Expectation) bool { return x.AboutNodes() }
 	if drawsFromSeed(s) {
 		parts = append(parts, "random times")
 	}

@@ -15,11 +15,6 @@ type Shard struct {
 	Of    int // the number of parts; 0 or 1 for the whole sweep
 }
 
-// MaxShards is a number of parts that every release accepts.
-//
-// Deprecated: The limit is [MaxRuns], because a run is replayed as a shard of its own.
-const MaxShards = 100_000
-
 // ParseShard reads "2/8": the second of eight parts.
 func ParseShard(s string) (Shard, error) {
 	i, n, _ := strings.Cut(s, "/")

@@ -13,6 +13,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 )
 
@@ -397,7 +398,7 @@ func TestVariantKeepsBase(t *testing.T) {
 }
 
 // variedParts writes the parts of a scenario that can vary, without the seed.
-func variedParts(t testingT, s *scenarios.Scenario) string {
+func variedParts(t testingT, s *model.Scenario) string {
 	t.Helper()
 	return asJSON(t, []any{s.Parties, s.Plans, s.Script})
 }

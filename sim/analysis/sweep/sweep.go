@@ -16,7 +16,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/policy"
 )
@@ -34,7 +34,7 @@ type Config struct {
 	Runs     int      `json:"runs"`     // number of runs of the whole sweep, even if the sweep is played in parts
 	Direct   bool     `json:"direct"`   // true: play on the state machine alone, without Raft
 
-	Added []scenarios.Added `json:"added,omitempty"` // the steps of Text that come from --with
+	Added []model.Added `json:"added,omitempty"` // the steps of Text that come from --with
 }
 
 func (c *Config) addedSteps() (all []string) {
@@ -48,12 +48,12 @@ func (c *Config) addedSteps() (all []string) {
 // changes.
 type Sweep struct {
 	Config
-	Base    *scenarios.Scenario // the scenario of the file, in which nothing varies
-	inputs  []*input            // what varies from run to run
-	votes   *votes              // nil unless the rule or the veto varies
-	names   map[*input]string   // what a table calls each input
-	program *sim.Program        // the scenario, ready to be played without Raft
-	first   bool                // the sweep comes from a results file of format 1
+	Base    *model.Scenario   // the scenario of the file, in which nothing varies
+	inputs  []*input          // what varies from run to run
+	votes   *votes            // nil unless the rule or the veto varies
+	names   map[*input]string // what a table calls each input
+	program *sim.Program      // the scenario, ready to be played without Raft
+	first   bool              // the sweep comes from a results file of format 1
 
 	hasChance bool // two runs of the same case can differ
 
@@ -65,7 +65,7 @@ type Sweep struct {
 }
 
 // New returns the sweep of a configuration. The error says what is wrong with the configuration.
-func New(c Config, s *scenarios.Scenario) (*Sweep, error) {
+func New(c Config, s *model.Scenario) (*Sweep, error) {
 	if c.Runs < 2 || c.Runs > MaxRuns {
 		return nil, fmt.Errorf("a sweep must have 2 to %s runs, not %s", withCommas(MaxRuns), withCommas(c.Runs))
 	}
@@ -128,19 +128,19 @@ func (w *Sweep) hasRandomFaults() bool {
 
 // drawsFromSeed reports whether any time in the scenario is random, so that it depends on the seed.
 // This is so if the script, an expectation or a policy has a range such as 1d..2d.
-func drawsFromSeed(s *scenarios.Scenario) bool {
-	drawn := func(x *scenarios.Span) bool { return x != nil && x.Max > x.Min }
-	return slices.ContainsFunc(s.Script, func(x scenarios.Step) bool { return drawn(x.At) || drawn(&x.After) }) ||
-		slices.ContainsFunc(s.Expect, func(x scenarios.Expectation) bool { return drawn(x.At) }) ||
-		slices.ContainsFunc(s.Parties, func(p scenarios.Party) bool { return p.Policy != nil && drawn(&p.Policy.RepliesIn) })
+func drawsFromSeed(s *model.Scenario) bool {
+	drawn := func(x *model.Span) bool { return x != nil && x.Max > x.Min }
+	return slices.ContainsFunc(s.Script, func(x model.Step) bool { return drawn(x.At) || drawn(&x.After) }) ||
+		slices.ContainsFunc(s.Expect, func(x model.Expectation) bool { return drawn(x.At) }) ||
+		slices.ContainsFunc(s.Parties, func(p model.Party) bool { return p.Policy != nil && drawn(&p.Policy.RepliesIn) })
 }
 
 // Variant returns the scenario of a run: a copy in which each input has its value in this run. Runs
 // are counted from 1.
-func (w *Sweep) Variant(run int) *scenarios.Scenario { return w.variantOf(w.baseOf(run), run) }
+func (w *Sweep) Variant(run int) *model.Scenario { return w.variantOf(w.baseOf(run), run) }
 
 // variantOf applies the inputs of a run, except for the rule and the veto, to a copy of a scenario.
-func (w *Sweep) variantOf(base *scenarios.Scenario, run int) *scenarios.Scenario {
+func (w *Sweep) variantOf(base *model.Scenario, run int) *model.Scenario {
 	s := *base
 	s.Parties, s.Plans, s.Script = slices.Clone(s.Parties), slices.Clone(s.Plans), slices.Clip(s.Script)
 	for i := range s.Plans {

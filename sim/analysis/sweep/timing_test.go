@@ -10,7 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 )
@@ -20,9 +20,9 @@ const never = math.MaxInt
 
 func failoverOf(ms int) map[string]sim.Slowness {
 	if ms == never {
-		return map[string]sim.Slowness{scenarios.Failover: {}}
+		return map[string]sim.Slowness{model.Failover: {}}
 	}
-	return map[string]sim.Slowness{scenarios.Failover: {Seconds: new(float64(ms) / 1000)}}
+	return map[string]sim.Slowness{model.Failover: {Seconds: new(float64(ms) / 1000)}}
 }
 
 func TestSlowestCountsAndRanksEveryRun(t *testing.T) {
@@ -46,7 +46,7 @@ func TestSlowestCountsAndRanksEveryRun(t *testing.T) {
 		for _, r := range rapid.Permutation(results).Draw(t, "order") {
 			sum.Add(r)
 		}
-		got := sum.Summary().Slowest[scenarios.Failover]
+		got := sum.Summary().Slowest[model.Failover]
 
 		count := func(from, to int) int {
 			return len(slices.DeleteFunc(slices.Clone(times), func(ms int) bool { return ms < from || ms > to }))

@@ -9,7 +9,9 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/explain/faultfile"
+	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/explain/faultfile"
 )
 
 // fileOf returns the scenario file with the inputs of a run, except for its random faults.
@@ -77,8 +79,8 @@ func (v *varied) set(value string, path ...string) {
 }
 
 // written returns how the file has the value at a path.
-func (v *varied) written(path ...string) (scenarios.Written, bool) {
-	return scenarios.Locate("", []byte(v.file.Text)).Written(path...)
+func (v *varied) written(path ...string) (edit.Written, bool) {
+	return edit.Locate("", []byte(v.file.Text)).Written(path...)
 }
 
 func (v *varied) procedure(want *terms.Procedure) {
@@ -106,7 +108,7 @@ func (v *varied) name() {
 	}
 }
 
-func (v *varied) plan(i int, want *scenarios.Plan) {
+func (v *varied) plan(i int, want *model.Plan) {
 	has := v.file.Scenario.Plans[i].Draft
 	if has.Procedure != want.Draft.Procedure {
 		v.set(scenarios.WriteText(want.Draft.Procedure), "plans", want.ID, "procedure")
@@ -118,7 +120,7 @@ func (v *varied) plan(i int, want *scenarios.Plan) {
 	}
 }
 
-func (v *varied) party(i int, want *scenarios.Party) {
+func (v *varied) party(i int, want *model.Party) {
 	has := v.file.Scenario.Parties[i]
 	capital := []string{"capitals", want.Capital}
 	if !reflect.DeepEqual(has.WalkAway, want.WalkAway) {

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // RefusedVetoes sums up [PlanResult.RefusedVetoes]. A varied rule can take a veto away, and the plan can then pass
@@ -50,7 +50,7 @@ func (s *Summary) lackingVeto(plan *PlanSummary) (ids []string) {
 	if m == nil {
 		return nil
 	}
-	place := slices.IndexFunc(m.sweep.Base.Plans, func(p scenarios.Plan) bool { return p.ID == plan.ID })
+	place := slices.IndexFunc(m.sweep.Base.Plans, func(p model.Plan) bool { return p.ID == plan.ID })
 	for _, run := range m.plans[place].refusedIn {
 		m.sweep.readDirect(run, func(direct *sim.Report) {
 			for i := range direct.Timeline {

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // The keys of the inputs that change the vote, as the flags of "parley run" do.
@@ -21,9 +23,9 @@ const (
 type votes struct {
 	rule, veto *input // nil if it does not vary
 
-	own     *scenarios.Scenario // under the file's vote
+	own     *model.Scenario // under the file's vote
 	text    []byte
-	changed map[[2]uint64]*scenarios.ChangedVote // by the numbers of the rule and the veto
+	changed map[[2]uint64]*edit.ChangedVote // by the numbers of the rule and the veto
 }
 
 // voteInputs returns the inputs for the rule and the veto. A term with the same name keeps its key.
@@ -34,7 +36,7 @@ func (w *Sweep) voteInputs() (all []*input) {
 			continue
 		}
 		in := &input{keys: []string{key}, replaces: []string{key}, example: examples[key], last: true}
-		in.apply = func(*scenarios.Scenario, uint64) {} // the variant starts from the changed scenario: see baseOf
+		in.apply = func(*model.Scenario, uint64) {} // the variant starts from the changed scenario: see baseOf
 		in.read = func(values string) error { return w.readVotes(in, values) }
 		all = append(all, in)
 	}
@@ -108,7 +110,7 @@ func (v *votes) prepare() error {
 		return fmt.Errorf("--vary gives %d combinations of a rule and a veto, but at most %d are allowed; "+
 			"remove some values", rules*vetoes, maxList)
 	}
-	v.changed = map[[2]uint64]*scenarios.ChangedVote{}
+	v.changed = map[[2]uint64]*edit.ChangedVote{}
 	for rule := range rules {
 		for veto := range vetoes {
 			if err := v.add(rule, veto); err != nil {
@@ -139,7 +141,7 @@ func (v *votes) flagsOf(rule, veto uint64) string {
 }
 
 func (v *votes) add(rule, veto uint64) error {
-	var vote scenarios.Vote
+	var vote edit.Vote
 	if v.rule != nil {
 		vote.Rule = new(v.rule.text(rule))
 	}
@@ -161,20 +163,20 @@ func (v *votes) add(rule, veto uint64) error {
 
 // under returns the scenario under a vote. The values of other inputs must still fit their terms,
 // so the terms are declared if they were inferred from an expectation.
-func (v *votes) under(vote scenarios.Vote) (*scenarios.ChangedVote, error) {
-	changed, err := scenarios.WithVote(v.own, v.text, "--with", vote)
+func (v *votes) under(vote edit.Vote) (*edit.ChangedVote, error) {
+	changed, err := edit.WithVote(v.own, v.text, "--with", vote)
 	if err != nil || reflect.DeepEqual(changed.Scenario.Charter.Terms, v.own.Charter.Terms) {
 		return changed, err
 	}
-	declared, err := scenarios.Locate(v.own.File, v.text).Declared()
+	declared, err := edit.Locate(v.own.File, v.text).Declared()
 	if err != nil {
 		return nil, err
 	}
-	return scenarios.WithVote(v.own, []byte(declared), "--with", vote)
+	return edit.WithVote(v.own, []byte(declared), "--with", vote)
 }
 
 // of returns the vote of a run.
-func (v *votes) of(run int) *scenarios.ChangedVote {
+func (v *votes) of(run int) *edit.ChangedVote {
 	var key [2]uint64
 	for i, in := range []*input{v.rule, v.veto} {
 		if in != nil {
@@ -185,7 +187,7 @@ func (v *votes) of(run int) *scenarios.ChangedVote {
 }
 
 // baseOf returns the scenario to which the other inputs of a run are applied.
-func (w *Sweep) baseOf(run int) *scenarios.Scenario {
+func (w *Sweep) baseOf(run int) *model.Scenario {
 	if w.votes == nil {
 		return w.Base
 	}

@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // LostVetoes says what follows if a varied rule or veto takes away a veto that the script uses.
@@ -47,7 +47,7 @@ func (w *Sweep) lostVetoes(run int, direct *sim.Report) *LostVetoes {
 
 // playedReactions has an entry for each line with steps that wait for a condition: how many of those steps ran.
 func playedReactions(r *sim.Report) map[int]int {
-	ran := map[scenarios.Position]int{}
+	ran := map[model.Position]int{}
 	for i := range r.Timeline {
 		item := &r.Timeline[i]
 		ran[item.Pos] = 1
@@ -79,7 +79,7 @@ func (l *LostVetoes) joined(other *LostVetoes) *LostVetoes {
 }
 
 // notes returns the sentences for a summary. It returns none if l is nil.
-func (l *LostVetoes) notes(s *scenarios.Scenario) []string {
+func (l *LostVetoes) notes(s *model.Scenario) []string {
 	if l == nil {
 		return nil
 	}

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strconv"
 
+	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
-	prose "github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/analyst/feasible"
 )
 
 // addAgreements adds changes that can matter after the adoption of a plan. They are about the
@@ -57,7 +57,7 @@ func (f *changeFinder) addPledges(term string) {
 // addExtension adds changes that could have extended an expired agreement. In one change, all
 // voters agree to an extension, except those that objected: see withFewerExtenders. For each capital
 // that objected, there is one more change: only this capital changes its answer.
-func (f *changeFinder) addExtension(p *scenarios.Plan, a *terms.Agreement) {
+func (f *changeFinder) addExtension(p *model.Plan, a *terms.Agreement) {
 	dated := slices.DeleteFunc(p.Draft.Lifetimes(), func(l terms.Lifetime) bool { return l.While != nil })
 	if a.Status != terms.Expired || len(dated) == 0 {
 		return
@@ -66,7 +66,7 @@ func (f *changeFinder) addExtension(p *scenarios.Plan, a *terms.Agreement) {
 	if slices.ContainsFunc(dated, func(l terms.Lifetime) bool { return l.For.At == 0 }) || a.Extension != nil && a.Extension.For != (terms.Moment{}) {
 		duration = 0
 	}
-	agreed := func(id string) edit {
+	agreed := func(id string) fileEdit {
 		return f.newStep(id, max(a.Since, a.Until.Add(-terms.Hour)), terms.Move{Verb: terms.VerbExtend, Plan: p.ID, For: duration})
 	}
 	agreedToExtend := "had agreed to extend " + f.planName(p.ID)
@@ -85,7 +85,7 @@ func (f *changeFinder) addExtension(p *scenarios.Plan, a *terms.Agreement) {
 	for _, x := range a.Out { // the capitals that the agreement no longer binds
 		silent = without(silent, x.Capital)
 	}
-	var edits []edit
+	var edits []fileEdit
 	inTime := ""
 	for _, id := range silent {
 		edits = append(edits, agreed(id))
@@ -99,7 +99,7 @@ func (f *changeFinder) addExtension(p *scenarios.Plan, a *terms.Agreement) {
 }
 
 // addDurations adds changes of how long an agreement lasts, such as one more week.
-func (f *changeFinder) addDurations(p *scenarios.Plan) {
+func (f *changeFinder) addDurations(p *model.Plan) {
 	all := p.Draft.Lifetimes()
 	for i, l := range all {
 		if now := feasible.ValueIn(p.Draft.Terms, l.Term); now != nil && !slices.Contains(f.votePlans, p.ID) { // for the plans in votePlans, addTexts has added these values
@@ -119,13 +119,13 @@ func (f *changeFinder) addDurations(p *scenarios.Plan) {
 
 // addViolations adds changes of three kinds: a confirmed violation does not happen or an accusation is
 // not made, violations do not end the agreement, or violations do not exclude a capital.
-func (f *changeFinder) addViolations(p *scenarios.Plan) {
+func (f *changeFinder) addViolations(p *model.Plan) {
 	for i := range f.scenario.Script {
 		m := f.scenario.Script[i].Move
 		if m == nil || m.Verb != terms.VerbReport || m.Plan != p.ID {
 			continue
 		}
-		var edits []edit // they remove all reports of the incident, and the answers to them
+		var edits []fileEdit // they remove all reports of the incident, and the answers to them
 		var accusers []string
 		repeated := false // true: an earlier report of the incident has added the change
 		for j := range f.scenario.Script {

@@ -2,8 +2,8 @@ package why
 
 import (
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
-	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/analyst/briefing"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // Answer explains the outcome of one plan. parley why --json prints a list of answers or, with
@@ -72,7 +72,7 @@ type Cause struct {
 	Terms    []string      `json:"terms"`    // ids of the terms that the step is about
 	At       terms.Instant `json:"at"`       // when it happened
 
-	step *report.Step // Text in its parts; nil if the cause is no step of the report
+	step *wording.Step // Text in its parts; nil if the cause is no step of the report
 }
 
 // Fact is a conclusion that no single step of the run shows, such as "More time would not have
@@ -153,13 +153,13 @@ type Change struct {
 	Where    Where    `json:"where"`          // the first place to edit in the scenario file
 	Also     []Where  `json:"also,omitempty"` // more places to edit
 
-	phrase      phrase // Text without the variant
-	variant     string // the names of capitals, or the value, in which similar changes differ; "" if there is none
-	valueIndex  int    // if the variant is a value of a quantity: its position in the result of valuesOf, from 1; otherwise 0
-	amount      string // if it is such a value: the value without its unit
-	skipsLower  bool   // if it is such a value: lower ones, down to the next one in valuesOf, are not tried
-	skipsHigher bool   // if it is such a value: it is the highest that is tried, but the term can have higher ones
-	edits       []edit // the edits of the scenario file that make the change
+	phrase      phrase     // Text without the variant
+	variant     string     // the names of capitals, or the value, in which similar changes differ; "" if there is none
+	valueIndex  int        // if the variant is a value of a quantity: its position in the result of valuesOf, from 1; otherwise 0
+	amount      string     // if it is such a value: the value without its unit
+	skipsLower  bool       // if it is such a value: lower ones, down to the next one in valuesOf, are not tried
+	skipsHigher bool       // if it is such a value: it is the highest that is tried, but the term can have higher ones
+	edits       []fileEdit // the edits of the scenario file that make the change
 
 	target     string        // the path of what the change edits, such as "plans/truce/terms/force/"
 	extent     int           // how great the change is, compared with the others that have the same target

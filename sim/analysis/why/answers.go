@@ -6,7 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/explain/account"
 )
 
 // participles has the past participle of each verb that the text of a change can have, such as
@@ -67,7 +67,7 @@ func (f *changeFinder) addAnswers() {
 // such as "Kyiv had consented to it instead of objecting". The parameter "answer" is the capital's
 // answer in the run, or nil if it did not answer. If this answer is in the script, the parameter
 // edits has the edit that removes it there.
-func (f *changeFinder) addOtherAnswers(r *round, id string, answer *sim.Played, edits ...edit) {
+func (f *changeFinder) addOtherAnswers(r *round, id string, answer *sim.Played, edits ...fileEdit) {
 	now, at := r.positionOf(id), r.opened
 	if !f.isOnTime(r.openedBy) {
 		at = at.Add(terms.Minute) // a step with a time comes before all else that happens at this time, so the answer must come later

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // claim is what trials have shown about a sentence such as "More time would not have helped." If it
@@ -75,19 +75,19 @@ func (x *changeSearch) allAnswersOf(capital string) (all []*trial) {
 			all = append(all, &trial{changes: changes})
 		}
 	}
-	var answers []scenarios.Answer
+	var answers []model.Answer
 	if x.goal.moreConsent {
-		answers = append(answers, scenarios.AnswerConsent)
+		answers = append(answers, model.AnswerConsent)
 	}
 	if x.goal.moreObjections {
-		answers = append(answers, scenarios.AnswerObject, scenarios.AnswerAbstain, scenarios.AnswerSilence)
+		answers = append(answers, model.AnswerObject, model.AnswerAbstain, model.AnswerSilence)
 	}
 	for _, answer := range answers {
 		does := probeTexts[answer]
 		if p := x.policyOf(capital); p != nil && p.Bargains {
 			does += ", instead of bargaining" // so it drafts nothing either
 		}
-		if answer == scenarios.AnswerObject && x.blocksAllTalks(capital) {
+		if answer == model.AnswerObject && x.blocksAllTalks(capital) {
 			all = append(all, &trial{does: does, probe: func(v *variant) {
 				v.alwaysAnswer(capital, answer)
 				v.stopBargaining()
@@ -98,13 +98,13 @@ func (x *changeSearch) allAnswersOf(capital string) (all []*trial) {
 	return all
 }
 
-var probeTexts = map[scenarios.Answer]string{scenarios.AnswerConsent: "immediately consenting to every version",
-	scenarios.AnswerObject:  "objecting to every version",
-	scenarios.AnswerAbstain: "abstaining on every version", scenarios.AnswerSilence: "never voting"}
+var probeTexts = map[model.Answer]string{model.AnswerConsent: "immediately consenting to every version",
+	model.AnswerObject:  "objecting to every version",
+	model.AnswerAbstain: "abstaining on every version", model.AnswerSilence: "never voting"}
 
 // alwaysAnswer replaces the answers of a capital, in the script and by its policy.
-func (v *variant) alwaysAnswer(capital string, answer scenarios.Answer) {
-	p, policy := v.party(capital), &scenarios.Policy{Otherwise: answer}
+func (v *variant) alwaysAnswer(capital string, answer model.Answer) {
+	p, policy := v.party(capital), &model.Policy{Otherwise: answer}
 	if p.Policy != nil {
 		policy.Joins = p.Policy.Joins
 	}
@@ -132,7 +132,7 @@ func (x *changeSearch) tryMoreTime() claim {
 	if c.holds {
 		all = append(all, &trial{probe: x.giveAllTime}, &trial{probe: func(v *variant) {
 			x.giveAllTime(v)
-			v.Script = slices.DeleteFunc(v.Script, func(s scenarios.Step) bool { return s.Move != nil && s.Move.Verb == terms.VerbCall })
+			v.Script = slices.DeleteFunc(v.Script, func(s model.Step) bool { return s.Move != nil && s.Move.Verb == terms.VerbCall })
 		}})
 	}
 	x.test(&c, all)

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
-	prose "github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // maxPeriods is how many missed periods one change makes up for. Each needs a line in the file.
@@ -15,9 +15,9 @@ const maxPeriods = 60
 // addDoneSteps adds changes with which a step of an agreement is done in time, or gets more time. It
 // looks at steps that were late or missed, and at steps that are not done although the plan depends
 // on them. In a duty of several, there is a change for each capital, and one for all together.
-func (f *changeFinder) addDoneSteps(p *scenarios.Plan, a *terms.Agreement) {
+func (f *changeFinder) addDoneSteps(p *model.Plan, a *terms.Agreement) {
 	var who []string // who has failed to do the present step, and the edits for all of them
-	var together []edit
+	var together []fileEdit
 	for i := range a.Steps {
 		x := &a.Steps[i]
 		if edits, text := f.doInTime(p, a, x); len(edits) > 0 {
@@ -37,7 +37,7 @@ func (f *changeFinder) addDoneSteps(p *scenarios.Plan, a *terms.Agreement) {
 
 // doInTime returns the edits with which a capital does its part of a step, and their description.
 // There are none if this part cannot matter.
-func (f *changeFinder) doInTime(p *scenarios.Plan, a *terms.Agreement, x *terms.StepView) (edits []edit, text string) {
+func (f *changeFinder) doInTime(p *model.Plan, a *terms.Agreement, x *terms.StepView) (edits []fileEdit, text string) {
 	var times []terms.Instant // the deadlines that it has missed
 	for _, v := range a.Violations {
 		if v.Step == x.ID && v.By == x.By {
@@ -72,12 +72,12 @@ func (f *changeFinder) doInTime(p *scenarios.Plan, a *terms.Agreement, x *terms.
 
 // addMoreTime adds a change in which all who decide on it move the deadline of a late step by a week,
 // at the last moment.
-func (f *changeFinder) addMoreTime(p *scenarios.Plan, a *terms.Agreement, x *terms.StepView) {
+func (f *changeFinder) addMoreTime(p *model.Plan, a *terms.Agreement, x *terms.StepView) {
 	i := slices.IndexFunc(a.Violations, func(v terms.Violation) bool { return v.Step == x.ID })
 	if i < 0 || x.Every != 0 || !f.scenario.Charter.Rules().HasCalendar() {
 		return
 	}
-	var edits []edit
+	var edits []fileEdit
 	who, at := f.extenders(p), a.Violations[i].At
 	for _, out := range a.Out {
 		if out.At < at {
@@ -93,7 +93,7 @@ func (f *changeFinder) addMoreTime(p *scenarios.Plan, a *terms.Agreement, x *ter
 }
 
 // extenders lists the capitals that decide on extensions of a plan's agreement.
-func (f *changeFinder) extenders(p *scenarios.Plan) (who []string) {
+func (f *changeFinder) extenders(p *model.Plan) (who []string) {
 	if p.Draft.ExtendedBy != nil {
 		return p.Draft.ExtendedBy.Members
 	}

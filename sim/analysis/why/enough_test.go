@@ -9,9 +9,9 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/why"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
-	"github.com/parley-sim/parley/sim/internal/testing/grown"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/simtest/grown"
 )
 
 func TestAnExtensionAsksOnlyForEnoughCapitals(t *testing.T) {

@@ -5,13 +5,13 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
 // Estimate returns about how long [Explain] will take on this computer. It counts the changes to
 // try, and measures a few runs without changes.
-func Estimate(s *scenarios.Scenario, base *sim.Report, o Options) time.Duration {
+func Estimate(s *model.Scenario, base *sim.Report, o Options) time.Duration {
 	x, err := newSearch(context.Background(), newFinder(s, base, o), nil)
 	if err != nil {
 		return 0

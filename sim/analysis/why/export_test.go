@@ -6,13 +6,13 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
 // ExplainOnce is like Explain, but returns an error where Explain would begin again. If slow is
 // true, it takes no shortcut: it tries every change, in the text of the file, with all plans.
-func ExplainOnce(ctx context.Context, s *scenarios.Scenario, base *sim.Report, player Player, o Options, slow bool) (*Answer, error) {
+func ExplainOnce(ctx context.Context, s *model.Scenario, base *sim.Report, player Player, o Options, slow bool) (*Answer, error) {
 	f := newFinder(s, base, o)
 	if slow {
 		f.onText, f.tryAll = true, true
@@ -28,7 +28,7 @@ type Part struct {
 }
 
 // PartsOf returns the parts of all flips that the text of an answer lists, and that have several changes.
-func PartsOf(s *scenarios.Scenario, base *sim.Report, o Options, a *Answer) (all []Part) {
+func PartsOf(s *model.Scenario, base *sim.Report, o Options, a *Answer) (all []Part) {
 	x := &changeSearch{changeFinder: newFinder(s, base, o)}
 	add := func(flips []Flip, hasEffect func(*terms.PlanView) bool) {
 		for _, f := range flips {

@@ -10,7 +10,7 @@ import (
 
 // asksGroupToExtend reports whether a change has several capitals agree to extend an agreement.
 func (c *Change) asksGroupToExtend() bool {
-	isOtherEdit := func(e edit) bool {
+	isOtherEdit := func(e fileEdit) bool {
 		return e.added == nil || e.added.Move.Verb != terms.VerbExtend || e.added.Move.Step != ""
 	}
 	return c.Kind == KindPosition && len(c.Capitals) > 1 && !slices.ContainsFunc(c.edits, isOtherEdit)
@@ -48,7 +48,7 @@ func (f *changeFinder) unboundFirst(extension *Change) []string {
 
 // extensionBy returns an extension in which only some of its capitals agree.
 func (f *changeFinder) extensionBy(group []string, all *Change) *Change {
-	edits := slices.DeleteFunc(slices.Clone(all.edits), func(e edit) bool { return !slices.Contains(group, e.capital) })
+	edits := slices.DeleteFunc(slices.Clone(all.edits), func(e fileEdit) bool { return !slices.Contains(group, e.capital) })
 	remark := " (enough to pass the rule; this is one such group)"
 	if len(group) == 1 {
 		remark = " (enough to pass the rule; this is one such capital)"

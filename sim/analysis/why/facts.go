@@ -7,11 +7,11 @@ import (
 	"strconv"
 	"strings"
 
+	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
-	"github.com/parley-sim/parley/sim/internal/explain/replay"
-	"github.com/parley-sim/parley/sim/report"
-	prose "github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/explain/replay"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // addFact adds a fact about some capitals to the answer.
@@ -182,20 +182,20 @@ func (x *changeSearch) withoutFaults(told *account.Plan) string {
 	case told.Cause == account.Fault && x.options.NoMachines:
 		return "The outcome was partly due to a technical failure, not just the parties' decisions."
 	case told.Cause == account.Fault:
-		return report.Clean("A fault changed the outcome: " + x.atEnd.Cause(told) + ". " + x.atEnd.WithoutFaults(told))
+		return wording.Clean("A fault changed the outcome: " + x.atEnd.Cause(told) + ". " + x.atEnd.WithoutFaults(told))
 	case x.options.NoMachines || is == nil:
 		return ""
 	case told.FailsEitherWay() && was.Version == 0: // that there was no vote is the fault's doing
-		return report.Clean(x.atEnd.WithoutFaults(told))
+		return wording.Clean(x.atEnd.WithoutFaults(told))
 	case account.HarmIsUnknown(told):
-		return report.Clean(strings.Join(x.atEnd.Hindrances(told), " "))
+		return wording.Clean(strings.Join(x.atEnd.Hindrances(told), " "))
 	}
 	text := "The faults did not change the outcome."
-	if x.atEnd.Book().HasSeveralFaults() {
+	if x.atEnd.Book.HasSeveralFaults() {
 		text = "Taken together, the faults did not change the outcome."
 	}
 	if told.FailsEitherWay() {
-		text = report.Clean("The faults did not cause the failure. " + x.atEnd.WithoutFaults(told))
+		text = wording.Clean("The faults did not cause the failure. " + x.atEnd.WithoutFaults(told))
 	}
 	if told.Cause == account.MaybeFault {
 		text = "Without the faults, the outcome is the same."
@@ -204,7 +204,7 @@ func (x *changeSearch) withoutFaults(told *account.Plan) string {
 		}
 		text += " However, the moves of " + x.words.Amid(x.silenced(told)) +
 			" are all scripted, so this comparison cannot show whether a fault prevented a vote."
-		text = report.Clean("Perhaps a fault changed the outcome: "+x.atEnd.Cause(told)+".") + " " + text
+		text = wording.Clean("Perhaps a fault changed the outcome: "+x.atEnd.Cause(told)+".") + " " + text
 	}
 	if late := was.DecidedAt.Sub(is.DecidedAt); late > 0 && is.DecidedAt != 0 {
 		text += fmt.Sprintf(" The faults delayed the decision by %s.", late.Words())

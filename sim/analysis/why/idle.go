@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -59,7 +59,7 @@ func namesIn(parts ...any) *names {
 }
 
 // findIdle returns what cannot matter for the outcome of a plan.
-func findIdle(s *scenarios.Scenario, plan string) idleParts {
+func findIdle(s *model.Scenario, plan string) idleParts {
 	idle := idleParts{map[string]bool{}, map[string]bool{}}
 	if len(sim.Programs(s)) > 0 || s.Bargains() { // a program can look at anything, and a draft can change any term
 		return idle
@@ -79,7 +79,7 @@ func findIdle(s *scenarios.Scenario, plan string) idleParts {
 		d.Terms, d.Title = nil, ""
 		used.add(reflect.ValueOf(d))
 		own := namesIn(d).all
-		linked[p.ID] = len(d.Steps) > 0 || slices.ContainsFunc(s.Plans, func(other scenarios.Plan) bool { return own[other.ID] })
+		linked[p.ID] = len(d.Steps) > 0 || slices.ContainsFunc(s.Plans, func(other model.Plan) bool { return own[other.ID] })
 	}
 	for _, t := range s.Charter.Terms {
 		idle.terms[t.ID] = !used.all[t.ID] && len(t.ReservedTo) == 0
@@ -94,11 +94,11 @@ func findIdle(s *scenarios.Scenario, plan string) idleParts {
 
 // dropPlans removes some plans from a variant, with the moves on them.
 func (v *variant) dropPlans(ids map[string]bool) {
-	var plans []scenarios.Plan
+	var plans []model.Plan
 	for i := range v.Plans {
 		if !ids[v.Plans[i].ID] {
 			plans = append(plans, v.Plans[i])
 		}
 	}
-	v.Plans, v.Script = plans, slices.DeleteFunc(v.Script, func(s scenarios.Step) bool { return s.Move != nil && ids[s.Move.Plan] })
+	v.Plans, v.Script = plans, slices.DeleteFunc(v.Script, func(s model.Step) bool { return s.Move != nil && ids[s.Move.Plan] })
 }

@@ -10,14 +10,16 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/why"
-	"github.com/parley-sim/parley/sim/internal/testing/golden"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/golden"
 )
 
 // openScenario returns a scenario of the library, and the text of its file.
-func openScenario(t *testing.T, id string) (*scenarios.Scenario, []byte) {
+func openScenario(t *testing.T, id string) (*model.Scenario, []byte) {
 	t.Helper()
 	file, src, err := scenarios.Open(id)
 	if err != nil {
@@ -30,13 +32,13 @@ func openScenario(t *testing.T, id string) (*scenarios.Scenario, []byte) {
 	return s, src
 }
 
-func hasFaults(s *scenarios.Scenario) bool {
-	return slices.ContainsFunc(s.Script, func(s scenarios.Step) bool { return s.Fault != nil })
+func hasFaults(s *model.Scenario) bool {
+	return slices.ContainsFunc(s.Script, func(s model.Step) bool { return s.Fault != nil })
 }
 
 // newPlayer returns a player for a scenario. With many capitals, real Raft is slow. So such a
 // scenario is played without machines, unless it has faults.
-func newPlayer(t *testing.T, s *scenarios.Scenario) testPlayer {
+func newPlayer(t *testing.T, s *model.Scenario) testPlayer {
 	if len(s.Charter.Capitals) > 15 && !hasFaults(s) {
 		return testPlayer{t, sim.Direct}
 	}
@@ -44,14 +46,14 @@ func newPlayer(t *testing.T, s *scenarios.Scenario) testPlayer {
 }
 
 // explainPlans explains the same plans as the command parley why.
-func explainPlans(t *testing.T, s *scenarios.Scenario, src []byte, o why.Options) []*why.Answer {
+func explainPlans(t *testing.T, s *model.Scenario, src []byte, o why.Options) []*why.Answer {
 	t.Helper()
 	player := newPlayer(t, s)
 	base, err := why.PlayUnchanged(t.Context(), s, s.Seed, player.play)
 	if err != nil {
 		t.Fatal(err)
 	}
-	o.Seed, o.Places = s.Seed, scenarios.Locate(s.File, src)
+	o.Seed, o.Places = s.Seed, edit.Locate(s.File, src)
 	var all []*why.Answer
 	for _, id := range why.PlansToExplain(base) {
 		o.Plan = id

@@ -5,6 +5,8 @@ import (
 	"strconv"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
@@ -12,12 +14,12 @@ import (
 // So the reader is told to write the rounds out, and the diff starts from the file that has them.
 
 // writtenSteps returns a step for each item of the file's script: of a repeated step, its first round.
-func writtenSteps(s *scenarios.Scenario) []scenarios.Step {
-	return slices.DeleteFunc(slices.Clone(s.Script), func(x scenarios.Step) bool { return x.Pos.Round > 0 })
+func writtenSteps(s *model.Scenario) []model.Step {
+	return slices.DeleteFunc(slices.Clone(s.Script), func(x model.Step) bool { return x.Pos.Round > 0 })
 }
 
 // roundsAt returns the rounds of the step that begins at an index of a script. It returns nil for a later round.
-func roundsAt(script []scenarios.Step, first int) []scenarios.Step {
+func roundsAt(script []model.Step, first int) []model.Step {
 	end := first
 	for end < len(script) && script[end].Pos.Round == end-first {
 		end++
@@ -41,7 +43,7 @@ func (f *changeFinder) withRoundsOf(played string) (text string, instructions []
 		isKept[step.Text] = true
 		isRepeated[step.Text] = isRepeated[step.Text] || step.Pos.Round > 0
 	}
-	var edits []scenarios.Edit
+	var edits []edit.Edit
 	for first := range script {
 		rounds := roundsAt(script, first)
 		if len(rounds) < 2 || isRepeated[rounds[1].Text] {
@@ -54,7 +56,7 @@ func (f *changeFinder) withRoundsOf(played string) (text string, instructions []
 		} else { // an edit that changes nothing writes the rounds out, too
 			path := []string{"script", strconv.Itoa(first), "at"}
 			at, _ := f.options.Places.Written(path...)
-			fixed = []scenarios.Edit{{Path: path, Values: []string{at.YAML}}}
+			fixed = []edit.Edit{{Path: path, Values: []string{at.YAML}}}
 		}
 		edits = append(edits, fixed...)
 		instructions = append(instructions, changedLine{place: f.placeOfLine(rounds[0].Pos.Line, false) + instruction})
@@ -67,12 +69,12 @@ func (f *changeFinder) withRoundsOf(played string) (text string, instructions []
 }
 
 // drawnTimes returns edits that give their drawn times to the rounds whose ranges the played text does not keep.
-func (f *changeFinder) drawnTimes(first int, rounds []scenarios.Step, isKept map[string]bool) (edits []scenarios.Edit) {
+func (f *changeFinder) drawnTimes(first int, rounds []model.Step, isKept map[string]bool) (edits []edit.Edit) {
 	for i := range rounds {
 		if step := &rounds[i]; step.IsDrawn() && !isKept[step.Text] {
 			at, _ := policy.DrawStep(f.options.Seed, step, first+i)
 			path := []string{"script", strconv.Itoa(first + i), "at"}
-			edits = append(edits, scenarios.Edit{Path: path, Values: []string{f.scenario.WriteTime(at)}})
+			edits = append(edits, edit.Edit{Path: path, Values: []string{f.scenario.WriteTime(at)}})
 		}
 	}
 	return edits

@@ -1,16 +1,16 @@
 package why
 
 import (
+	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/overview"
-	"github.com/parley-sim/parley/sim/report"
-	prose "github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/explain/overview"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // ended is the run that an answer explains. It is empty in an answer that [Explain] has not made.
 type ended struct {
 	report     *sim.Report
-	words      *report.Words // have followed the whole record
+	words      *wording.Words // have followed the whole record
 	noMachines bool
 }
 
@@ -21,7 +21,7 @@ func (r ended) overview() string {
 	}
 	var plans []overview.Plan
 	for i := range r.report.Plans {
-		told := r.words.Book().Plan(&r.report.Plans[i])
+		told := r.words.Book.Plan(&r.report.Plans[i])
 		if r.noMachines {
 			told.Culprits = nil
 		}

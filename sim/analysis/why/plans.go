@@ -4,11 +4,11 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
-	"github.com/parley-sim/parley/sim/internal/explain/replay"
-	"github.com/parley-sim/parley/sim/internal/explain/surprise"
+	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/explain/replay"
+	"github.com/parley-sim/parley/sim/explain/surprise"
 )
 
 // This file chooses the plans to explain.
@@ -23,7 +23,7 @@ func PlansToExplain(r *sim.Report) []string {
 // PlansToTell returns the plans that a reader asks about: those of the failed expectations of a run or, without
 // any, [PlansToExplain] among those that a capital tried to propose. It always includes the plans whose outcome a
 // fault changed. Without failed expectations, the plans whose proposals were never committed come first.
-func PlansToTell(s *scenarios.Scenario, r *sim.Report) []string {
+func PlansToTell(s *model.Scenario, r *sim.Report) []string {
 	ids := plansOfFailedExpectations(s, r)
 	if len(ids) > 0 {
 		return union(ids, changedByFaults(r)...)
@@ -44,7 +44,7 @@ func PlansToTell(s *scenarios.Scenario, r *sim.Report) []string {
 	return union(ids, slices.Concat(failedOrAll(r, tried), changedByFaults(r))...)
 }
 
-func plansOfFailedExpectations(s *scenarios.Scenario, r *sim.Report) (ids []string) {
+func plansOfFailedExpectations(s *model.Scenario, r *sim.Report) (ids []string) {
 	for i, f := range r.Findings {
 		if f.Held || f.Unjudged {
 			continue

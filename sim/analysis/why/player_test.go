@@ -11,6 +11,8 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/why"
 )
@@ -22,7 +24,7 @@ type testPlayer struct {
 }
 
 // play is a [why.Player]. An error, or a failed check of the run, fails the test.
-func (p testPlayer) play(ctx context.Context, s *scenarios.Scenario, _ bool) (*sim.Report, error) {
+func (p testPlayer) play(ctx context.Context, s *model.Scenario, _ bool) (*sim.Report, error) {
 	if p.backend != sim.Direct { // a process can play only one scenario at a time in virtual time
 		virtualTime.Lock()
 		defer virtualTime.Unlock()
@@ -39,7 +41,7 @@ func (p testPlayer) play(ctx context.Context, s *scenarios.Scenario, _ bool) (*s
 
 var virtualTime sync.Mutex
 
-func parse(t testing.TB, text string) *scenarios.Scenario {
+func parse(t testing.TB, text string) *model.Scenario {
 	t.Helper()
 	s, err := scenarios.Parse("-", []byte(text))
 	if err != nil {
@@ -52,7 +54,7 @@ func parse(t testing.TB, text string) *scenarios.Scenario {
 func explain(t testing.TB, player testPlayer, text string, o why.Options) *why.Answer {
 	t.Helper()
 	s := parse(t, text)
-	o.Seed, o.Places = s.Seed, scenarios.Locate("-", []byte(text))
+	o.Seed, o.Places = s.Seed, edit.Locate("-", []byte(text))
 	if o.Plan == "" {
 		o.Plan = s.Plans[0].ID
 	}

@@ -5,20 +5,20 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // policyFinder collects the changes to one policy. Several capitals can share this policy.
 type policyFinder struct {
 	*changeFinder
-	*scenarios.Party          // the first capital with this policy
-	capitals         []string // the ids of all capitals with this policy
+	*model.Party          // the first capital with this policy
+	capitals     []string // the ids of all capitals with this policy
 }
 
 // addPolicies adds changes of the capitals' policies, such as a policy with one red line less.
 func (f *changeFinder) addPolicies() {
 	var all []*policyFinder
-	places := map[scenarios.Position]*policyFinder{} // capitals that share a policy have it at the same place in the file
+	places := map[model.Position]*policyFinder{} // capitals that share a policy have it at the same place in the file
 	for i := range f.scenario.Parties {
 		p := &f.scenario.Parties[i]
 		if p.Policy == nil || len(p.Policy.Program) > 0 {
@@ -48,7 +48,7 @@ func (f *changeFinder) addPolicies() {
 // addPolicyChange adds a change to the policy. The parameter "text" follows the names of the
 // capitals, such as "had not pledged force" after "Kyiv". The function apply makes the edit in a
 // parsed policy.
-func (b *policyFinder) addPolicyChange(text string, e edit, apply func(*scenarios.Policy)) *Change {
+func (b *policyFinder) addPolicyChange(text string, e fileEdit, apply func(*model.Policy)) *Change {
 	return b.addChangeBy(KindPolicy, b.capitals, text, e.as(func(v *variant) {
 		for _, id := range b.capitals {
 			apply(v.party(id).Policy)
@@ -66,14 +66,14 @@ func (b *policyFinder) keyPath(path ...string) []string {
 func (b *policyFinder) addLimits() {
 	for _, l := range []struct {
 		key, text string
-		in        func(*scenarios.Policy) *[][]terms.Test
+		in        func(*model.Policy) *[][]terms.Test
 	}{
-		{"red_lines", "had dropped the red line ", func(p *scenarios.Policy) *[][]terms.Test { return &p.RedLines }},
-		{"needs", "had dropped the need ", func(p *scenarios.Policy) *[][]terms.Test { return &p.Needs }},
+		{"red_lines", "had dropped the red line ", func(p *model.Policy) *[][]terms.Test { return &p.RedLines }},
+		{"needs", "had dropped the need ", func(p *model.Policy) *[][]terms.Test { return &p.Needs }},
 	} {
 		all := *l.in(b.Policy)
 		for i, tests := range all {
-			remove := func(p *scenarios.Policy) { *l.in(p) = slices.Concat(all[:i], all[i+1:]) }
+			remove := func(p *model.Policy) { *l.in(p) = slices.Concat(all[:i], all[i+1:]) }
 			b.addPolicyChange(l.text+b.words.Limit(tests), removeKey(b.limitPath(l.key, i, len(all))...), remove).Terms = []string{tests[0].Term}
 		}
 	}
@@ -107,7 +107,7 @@ func (b *policyFinder) addPledgeChanges() (found bool) {
 			continue
 		}
 		if found = true; b.goal.moreObjections {
-			remove := func(p *scenarios.Policy) { p.Joins = slices.Concat(p.Joins[:i], p.Joins[i+1:]) }
+			remove := func(p *model.Policy) { p.Joins = slices.Concat(p.Joins[:i], p.Joins[i+1:]) }
 			b.addPolicyChange("had not pledged "+b.words.termName(j.Term), removeKey(b.keyPath("joins", j.Term)...), remove).Terms = []string{j.Term}
 		}
 	}
@@ -117,8 +117,8 @@ func (b *policyFinder) addPledgeChanges() (found bool) {
 // addReplyTimes adds changes with which the policy answers earlier or later.
 func (b *policyFinder) addReplyTimes() {
 	p := b.Policy
-	oneWord := len(p.RedLines)+len(p.Needs)+len(p.Joins)+len(p.Accepts) == 0 && !p.Bargains && p.Concession == nil && p.RepliesIn == (scenarios.Span{}) // such as "policy: consent"
-	if oneWord && p.Otherwise == scenarios.AnswerSilence {
+	oneWord := len(p.RedLines)+len(p.Needs)+len(p.Joins)+len(p.Accepts) == 0 && !p.Bargains && p.Concession == nil && p.RepliesIn == (model.Span{}) // such as "policy: consent"
+	if oneWord && p.Otherwise == model.AnswerSilence {
 		return // it never answers
 	}
 	was, before := p.RepliesIn, p.RepliesIn.Min.String()
@@ -136,7 +136,7 @@ func (b *policyFinder) addReplyTimes() {
 			e = setKey(fmt.Sprintf("{otherwise: %s, replies_in: %s}", p.Otherwise, d), b.keyPath()...)
 		}
 		c := b.addPolicyChange(fmt.Sprintf("had voted after %s instead of %s", d, before), e,
-			func(p *scenarios.Policy) { p.RepliesIn = scenarios.Span{Min: d, Max: d} })
+			func(p *model.Policy) { p.RepliesIn = model.Span{Min: d, Max: d} })
 		if c.extent, c.onlySingle = i, true; d < was.Min {
 			c.extent = len(shifts) - i
 		}

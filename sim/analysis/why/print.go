@@ -5,23 +5,24 @@ import (
 	"io"
 	"strings"
 
-	"github.com/parley-sim/parley/scenarios"
+	prose "github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report"
-	prose "github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // WriteText writes the cause and the smallest changes of each answer. Lines that start with "~" are about machines.
 // WriteText returns an error only if w does.
-func WriteText(w io.Writer, s *scenarios.Scenario, answers []*Answer, o report.Options) error {
+func WriteText(w io.Writer, s *model.Scenario, answers []*Answer, o report.Options) error {
 	return write(w, s, answers, o, false)
 }
 
 // WriteVerbose is like [WriteText], but retells the run, lists all changes, and says what was tried.
-func WriteVerbose(w io.Writer, s *scenarios.Scenario, answers []*Answer, o report.Options) error {
+func WriteVerbose(w io.Writer, s *model.Scenario, answers []*Answer, o report.Options) error {
 	return write(w, s, answers, o, true)
 }
 
-func write(w io.Writer, s *scenarios.Scenario, answers []*Answer, o report.Options, verbose bool) error {
+func write(w io.Writer, s *model.Scenario, answers []*Answer, o report.Options, verbose bool) error {
 	for i, a := range answers {
 		p := &printer{Page: prose.NewPage(prose.Options(o)), words: wordsIn(s), answer: a, verbose: verbose}
 		if i == 0 {
@@ -132,15 +133,15 @@ func (p *printer) writeCause(look prose.Look, first, indent string, c *Cause) {
 		p.writePara(look, first, indent, c.Text)
 		return
 	}
-	part := report.Step{Text: c.step.Text}
+	part := wording.Step{Text: c.step.Text}
 	flush := func() {
 		if text := strings.TrimSpace(part.Paragraph()); text != "" {
 			p.writePara(look, first, indent, text)
 		}
-		part, first = report.Step{}, indent
+		part, first = wording.Step{}, indent
 	}
 	for _, l := range c.step.Lines {
-		if l.Kind != report.AboutText {
+		if l.Kind != wording.AboutText {
 			part.Lines = append(part.Lines, l)
 			continue
 		}

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	prose "github.com/parley-sim/parley/sim/report/text"
 )
 
 // This file prints the lists of changes.

@@ -4,12 +4,12 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
-	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
-	"github.com/parley-sim/parley/sim/internal/analyst/positions"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/analyst/briefing"
+	"github.com/parley-sim/parley/sim/analyst/feasible"
+	"github.com/parley-sim/parley/sim/analyst/positions"
+	"github.com/parley-sim/parley/sim/explain/account"
 )
 
 // text returns the text from which changes of values start: the last version of the plan or, if
@@ -57,13 +57,13 @@ func (x *changeSearch) adoptedPlans() (ids []string) {
 // faults, so it would speak of a text that this run does not have.
 func (x *changeSearch) faultsChangedAText() bool {
 	faultless := account.RunOf(x.scenario, x.base).Faultless()
-	return faultless != nil && slices.ContainsFunc(x.scenario.Plans, func(p scenarios.Plan) bool {
+	return faultless != nil && slices.ContainsFunc(x.scenario.Plans, func(p model.Plan) bool {
 		return !terms.SameSettings(lastText(x.base, &p), lastText(faultless, &p))
 	})
 }
 
 // lastText returns the text of a plan at the end of a run, or that of the file if nobody proposed it.
-func lastText(r *sim.Report, p *scenarios.Plan) []terms.Setting {
+func lastText(r *sim.Report, p *model.Plan) []terms.Setting {
 	if v := planOf(r, p.ID); v != nil && v.Version > 0 {
 		return v.Terms
 	}
@@ -129,7 +129,7 @@ func (f *changeFinder) changeTo(c feasible.Change) *Change {
 // The vote ignores links, but nobody would put such a text to it. A link that the draft breaks
 // anyway counts only if a text can pass that keeps it.
 func (x *changeSearch) breaksLink(t *trial) bool {
-	return slices.ContainsFunc(feasible.BrokenLinks(x.scenario, t.view.Terms), func(r scenarios.Requirement) bool {
+	return slices.ContainsFunc(feasible.BrokenLinks(x.scenario, t.view.Terms), func(r model.Requirement) bool {
 		link, avoidable := feasible.Limit{Tests: r.If, Then: r.Then}, x.prospect != nil && x.prospect.CanPass
 		return slices.ContainsFunc(t.changes, func(c *Change) bool { return c.Kind == KindValue && (avoidable || link.IsAbout(c.Terms[0])) })
 	})

@@ -6,9 +6,9 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
+	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/policy"
-	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // round is the vote of one stage on one version of a plan.
@@ -101,8 +101,8 @@ func (f *changeFinder) readRounds() {
 		}
 	}
 	state, latest := terms.New(terms.Options{NoHashes: true}), map[string]*round{} // latest: the last round of each plan
-	follower := report.WordsIn(f.base.Scenario)
-	book := follower.Book()
+	follower := wording.WordsIn(f.base.Scenario)
+	book := follower.Book
 	book.Know(account.RunOf(f.base.Scenario, f.base))
 	for i := range f.base.Record {
 		follower.Take(&f.base.Record[i])

@@ -7,13 +7,14 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // TestRuleYAML checks that Parse reads the same rule again from the text that WriteRule returns.
 func TestRuleYAML(t *testing.T) {
 	rules := []string{"{yes: 2}", "{unanimous: true}", "{consensus: true}", "{consensus_minus: 1}", "{all_but: 1}", "{share: 55.5%, of: members}",
 		`{share: "> 50%", of: votes}`, "{weight: 2, of: votes}", "{consent_of: [a, b]}", "{yes: 1, among: [a, b]}", "{share: 50%, of: present, quorum: 2, among: [a, c]}", "{any: [{all: [{yes: 1}, {no_objection_from: a}]}, {all_but: 2}]}"}
-	parse := func(rules []string) *scenarios.Scenario {
+	parse := func(rules []string) *model.Scenario {
 		var b strings.Builder
 		b.WriteString("scenario: made-up\ncapitals: {a: {weights: {votes: 1}}, b: {weights: {votes: 2}}, c: {weights: {votes: 1}}}\nprocedures:\n")
 		for i, r := range rules {

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // addScript adds changes of steps of the script. For example, a move is not made or is made later,
@@ -35,7 +35,7 @@ func (f *changeFinder) addScript() {
 // step. There is no such change for a proposal. The verbs "do", "confirm" and "extend" get such a
 // change only if objections can lead to the goal. For amendments, see addTexts. For answers, see
 // addAnswers. A joint denunciation also gets one change for all its capitals.
-func (f *changeFinder) addOmissions(step int, s *scenarios.Step) {
+func (f *changeFinder) addOmissions(step int, s *model.Step) {
 	m, kind := s.Move, KindMove
 	switch m.Verb {
 	case terms.VerbPropose, terms.VerbAmend, terms.VerbConsent, terms.VerbObject, terms.VerbVeto, terms.VerbAbstain:
@@ -48,7 +48,7 @@ func (f *changeFinder) addOmissions(step int, s *scenarios.Step) {
 		kind = KindPledge
 	}
 	text := "had not " + participles[m.Verb] + f.subjectOf(m) + f.dayOfStep(step)
-	add := func(capitals []string, removal edit) *Change {
+	add := func(capitals []string, removal fileEdit) *Change {
 		c := f.addChangeBy(kind, capitals, text, removal)
 		if m.Term != "" {
 			c.Terms = []string{m.Term}
@@ -82,7 +82,7 @@ func (f *changeFinder) subjectOf(m *terms.Move) string {
 }
 
 // addOtherTimes adds changes with which the move of a step is made earlier or later.
-func (f *changeFinder) addOtherTimes(step int, s *scenarios.Step) {
+func (f *changeFinder) addOtherTimes(step int, s *model.Step) {
 	for size, d := range shifts {
 		for _, at := range []terms.Duration{s.At.Min - d, s.At.Min + d} {
 			if at < 0 || at > f.scenario.Horizon {
@@ -93,7 +93,7 @@ func (f *changeFinder) addOtherTimes(step int, s *scenarios.Step) {
 				way = "earlier"
 			}
 			text := fmt.Sprintf("had %s%s %s %s%s", participles[s.Move.Verb], f.subjectOf(s.Move), d.Words(), way, f.dayText(f.scenario.Start.Add(at)))
-			e := setKey(f.scenario.WriteTime(at), "script", strconv.Itoa(step), "at").as(func(v *variant) { v.Script[step].At = &scenarios.Span{Min: at, Max: at} })
+			e := setKey(f.scenario.WriteTime(at), "script", strconv.Itoa(step), "at").as(func(v *variant) { v.Script[step].At = &model.Span{Min: at, Max: at} })
 			c := f.addChangeBy(KindTime, []string{s.By[0]}, text, e)
 			c.target, c.extent, c.newTime, c.onlySingle = fmt.Sprintf("at/%d/", step), size, f.scenario.Start.Add(at), true
 		}
@@ -102,7 +102,7 @@ func (f *changeFinder) addOtherTimes(step int, s *scenarios.Step) {
 
 // addFault adds a change with which a fault does not happen. If the fault hits several capitals,
 // addFault also adds a change for each of them: the fault hits only the others.
-func (f *changeFinder) addFault(step int, fault *scenarios.Fault) {
+func (f *changeFinder) addFault(step int, fault *model.Fault) {
 	path := []string{"script", strconv.Itoa(step)}
 	what := string(fault.Kind) + f.writtenAt(append(path, string(fault.Kind))...) // such as "isolate kyiv"
 	c := f.addChange(KindFault, fmt.Sprintf("the fault “%s” had not happened%s", what, f.dayOfStep(step)), removeKey(path...))

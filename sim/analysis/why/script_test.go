@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim/analysis/why"
 )
 
@@ -48,7 +48,7 @@ script:
 		for _, f := range a.Flips {
 			text := editByHand(t, file, f.Changes)
 			parse(t, text)
-			if left := scenarios.Locate("", []byte(text)).EditsTo(f.File); len(left) > 0 {
+			if left := edit.Locate("", []byte(text)).EditsTo(f.File); len(left) > 0 {
 				t.Errorf("the edits give\n%s\nbut this was played:\n%s", text, f.File)
 			}
 		}

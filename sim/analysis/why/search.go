@@ -6,21 +6,21 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/analyst/briefing"
-	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
-	"github.com/parley-sim/parley/sim/internal/explain/replay"
+	"github.com/parley-sim/parley/sim/analyst/briefing"
+	"github.com/parley-sim/parley/sim/analyst/feasible"
+	"github.com/parley-sim/parley/sim/explain/replay"
 )
 
 // Player plays a scenario on real Raft in virtual time. If the parameter "whole" is false, the
 // report need not have the timeline and the record. A player must allow calls from several
 // goroutines at the same time.
-type Player func(ctx context.Context, s *scenarios.Scenario, whole bool) (*sim.Report, error)
+type Player func(ctx context.Context, s *model.Scenario, whole bool) (*sim.Report, error)
 
 // raft returns the player as package replay needs it.
 func (p Player) raft() replay.Raft {
-	return func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) { return p(ctx, s, true) }
+	return func(ctx context.Context, s *model.Scenario) (*sim.Report, error) { return p(ctx, s, true) }
 }
 
 // changeSearch plays the scenario with changes. It looks for changes with which the plan reaches

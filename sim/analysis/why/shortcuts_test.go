@@ -9,9 +9,10 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/why"
-	"github.com/parley-sim/parley/sim/internal/testing/grown"
+	"github.com/parley-sim/parley/sim/simtest/grown"
 )
 
 // checkShortcuts compares the search with one that tries every change in the text of the file. All
@@ -19,7 +20,7 @@ import (
 func checkShortcuts(t *testing.T, player testPlayer, text string, o why.Options) {
 	t.Helper()
 	s := parse(t, text)
-	o.Seed, o.Places, o.Limit = s.Seed, scenarios.Locate("-", []byte(text)), 1000
+	o.Seed, o.Places, o.Limit = s.Seed, edit.Locate("-", []byte(text)), 1000
 	base, err := why.PlayUnchanged(t.Context(), s, s.Seed, player.play)
 	if err != nil {
 		t.Fatal(err)

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strconv"
 
+	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	prose "github.com/parley-sim/parley/sim/report/text"
 )
 
 // stageFinder collects changes of one stage that could lead to the goal, such as another rule or a
@@ -51,7 +51,7 @@ func (f *changeFinder) addStages() {
 
 // edit returns the edit that sets a key of the stage or, if the value is "", removes it. The
 // function apply does the same in a parsed stage.
-func (b *stageFinder) edit(key, value string, apply func(*terms.Stage)) edit {
+func (b *stageFinder) edit(key, value string, apply func(*terms.Stage)) fileEdit {
 	e := removeKey("procedures", b.proc, "stages", strconv.Itoa(b.index), key)
 	if value != "" {
 		e.Values = []string{value}

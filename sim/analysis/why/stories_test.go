@@ -10,11 +10,13 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/why"
-	"github.com/parley-sim/parley/sim/internal/explain/account"
-	"github.com/parley-sim/parley/sim/internal/explain/replay"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
+	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/explain/replay"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // drawStory returns a small scenario with two plans, and the same scenario without its faults.
@@ -69,7 +71,7 @@ func drawStory(seed uint64) (text, faultless string) {
 type story struct {
 	t        *testing.T
 	text     string
-	scenario *scenarios.Scenario
+	scenario *model.Scenario
 	run      *sim.Report
 }
 
@@ -94,12 +96,12 @@ func (s story) isNeverCommitted(plan string) bool {
 // explain checks that no listed change works without one of its parts. It returns how many parts it has left out.
 func (s story) explain(plan string) (a *why.Answer, parts int) {
 	t, player := s.t, testPlayer{t: s.t}
-	o := why.Options{Plan: plan, Seed: s.scenario.Seed, RaftRuns: 1, Places: scenarios.Locate("-", []byte(s.text))}
+	o := why.Options{Plan: plan, Seed: s.scenario.Seed, RaftRuns: 1, Places: edit.Locate("-", []byte(s.text))}
 	a, err := why.Explain(t.Context(), s.scenario, s.run, player.play, o)
 	if err != nil {
 		t.Fatal(err)
 	}
-	onRaft := func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+	onRaft := func(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
 		return player.play(ctx, s, true)
 	}
 	replays, err := replay.New(t.Context(), s.scenario, s.run, replay.Options{Raft: onRaft})

@@ -4,16 +4,16 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/internal/explain/contrast"
-	"github.com/parley-sim/parley/sim/internal/explain/replay"
-	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/explain/contrast"
+	"github.com/parley-sim/parley/sim/explain/replay"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // This file compares the run of a listed edit with the run of the file as it is written.
 
 // table is the comparison for one plan.
 type table struct {
-	*report.Comparison
+	*wording.Comparison
 	plan string
 }
 
@@ -72,6 +72,6 @@ func (x *changeSearch) contrastWith(run *sim.Report, plan string) *contrast.Cont
 // tableOf words a comparison. An edit can change the voting rule, so each outcome is worded by its own scenario.
 func (x *changeSearch) tableOf(c *contrast.Contrast, run *sim.Report) table {
 	t := table{x.words.Contrast(c), c.Plan}
-	t.Outcome.Cells[contrast.Changed] = report.WordsIn(run.Scenario).Contrast(c).Outcome.Cells[contrast.Changed]
+	t.Outcome.Cells[contrast.Changed] = wording.WordsIn(run.Scenario).Contrast(c).Outcome.Cells[contrast.Changed]
 	return t
 }

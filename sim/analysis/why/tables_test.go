@@ -9,12 +9,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/why"
-	"github.com/parley-sim/parley/sim/internal/explain/contrast"
-	"github.com/parley-sim/parley/sim/internal/testing/depth"
-	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/explain/contrast"
+	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 func reactingStory(seed uint64) string {
@@ -93,8 +93,8 @@ func TestTablesShowTheRealRunOfThePrintedEdit(t *testing.T) {
 					wantInOrder(t, entry, "→ ", string(run.Plans[0].Outcome))
 					continue
 				}
-				want, page := report.WordsIn(run.Scenario).Contrast(c), text.NewPage(text.Options{Width: 300})
-				want.Outcome.Cells[contrast.Base] = report.WordsIn(base.Scenario).Contrast(c).Outcome.Cells[contrast.Base]
+				want, page := wording.WordsIn(run.Scenario).Contrast(c), text.NewPage(text.Options{Width: 300})
+				want.Outcome.Cells[contrast.Base] = wording.WordsIn(base.Scenario).Contrast(c).Outcome.Cells[contrast.Base]
 				want.Write(page, "      ", "AS WRITTEN", "WITH THE CHANGE")
 				wantInOrder(t, entry, page.String())
 				tables++

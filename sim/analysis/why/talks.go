@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -19,7 +19,7 @@ const (
 )
 
 // talksAllowed returns how many single changes and pairs are played, or 0 if there is no limit.
-func talksAllowed(s *scenarios.Scenario, base *sim.Report, o Options) int {
+func talksAllowed(s *model.Scenario, base *sim.Report, o Options) int {
 	if !s.Bargains() {
 		return 0
 	}
@@ -91,7 +91,7 @@ func (x *changeSearch) blocksAllTalks(capital string) bool {
 	if x.talks == 0 || x.goal.Name != "undone" {
 		return false
 	}
-	if slices.ContainsFunc(x.scenario.Script, func(s scenarios.Step) bool { return slices.Contains(s.By, capital) }) {
+	if slices.ContainsFunc(x.scenario.Script, func(s model.Step) bool { return slices.Contains(s.By, capital) }) {
 		return false // by proposing or amending, it would consent
 	}
 	return slices.ContainsFunc(x.roundsOf(x.view.ID), func(r *round) bool {

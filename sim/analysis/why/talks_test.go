@@ -7,7 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/why"
-	"github.com/parley-sim/parley/sim/internal/testing/grown"
+	"github.com/parley-sim/parley/sim/simtest/grown"
 )
 
 // TestNegotiationsAreLimited checks that each change is played or counted as not tried, and that no

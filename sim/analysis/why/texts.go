@@ -8,7 +8,8 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/analyst/feasible"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/analyst/feasible"
 )
 
 // addTexts adds the changes that are about the texts of plans. With such a change, a plan or an
@@ -40,14 +41,14 @@ func (f *changeFinder) addTexts() {
 // has no way to leave such a term out.
 func (f *changeFinder) mayInherit(plan, term string) bool {
 	_, based := f.options.Places.At("plans", plan, "based_on")
-	return based && slices.ContainsFunc(f.scenario.Plans, func(p scenarios.Plan) bool { return p.ID != plan && feasible.ValueIn(p.Draft.Terms, term) != nil })
+	return based && slices.ContainsFunc(f.scenario.Plans, func(p model.Plan) bool { return p.ID != plan && feasible.ValueIn(p.Draft.Terms, term) != nil })
 }
 
 // valueEdit returns the edit that gives a term a value or, if the value is nil, leaves it out.
-type valueEdit func(*terms.Value) edit
+type valueEdit func(*terms.Value) fileEdit
 
 // editOfValue is a valueEdit for the key with this path.
-func editOfValue(value *terms.Value, path ...string) edit {
+func editOfValue(value *terms.Value, path ...string) fileEdit {
 	if value == nil {
 		return removeKey(path...)
 	}
@@ -57,8 +58,8 @@ func editOfValue(value *terms.Value, path ...string) edit {
 // valueInPlan edits a term in the text of a plan.
 func (f *changeFinder) valueInPlan(plan, term string) valueEdit {
 	// If a report names no plan, the parser takes the plan that sets the violated terms.
-	reported := slices.ContainsFunc(f.scenario.Script, func(s scenarios.Step) bool { return s.Move != nil && slices.Contains(s.Move.Of, term) })
-	return func(value *terms.Value) edit {
+	reported := slices.ContainsFunc(f.scenario.Script, func(s model.Step) bool { return s.Move != nil && slices.Contains(s.Move.Of, term) })
+	return func(value *terms.Value) fileEdit {
 		e := editOfValue(value, "plans", plan, "terms", term)
 		if reported {
 			return e
@@ -72,7 +73,7 @@ func (f *changeFinder) valueInPlan(plan, term string) valueEdit {
 
 // valueInAmendment edits a term that an amendment in the script sets.
 func valueInAmendment(step int, term string) valueEdit {
-	return func(value *terms.Value) edit {
+	return func(value *terms.Value) fileEdit {
 		return editOfValue(value, "script", strconv.Itoa(step), "set", term).as(func(v *variant) {
 			m := v.move(step)
 			m.Set = feasible.With(m.Set, term, value)

@@ -5,21 +5,21 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/internal/explain/faultfile"
-	"github.com/parley-sim/parley/sim/internal/explain/replay"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/explain/faultfile"
+	"github.com/parley-sim/parley/sim/explain/replay"
 )
 
 // variant is a parsed scenario with changes. To make one is much faster than to edit the text and
 // parse it again. It shares with the original all parts that its methods have not handed out.
 type variant struct {
-	scenarios.Scenario
+	model.Scenario
 	newCharter bool // the charter differs from that of the original
 	invalid    bool // scenarios.Parse would refuse a file with these changes
 }
 
 // newVariant returns a variant without changes.
-func newVariant(s *scenarios.Scenario) *variant {
+func newVariant(s *model.Scenario) *variant {
 	v := &variant{Scenario: *s}
 	v.Script = replay.Keyed(s.Script)
 	return v
@@ -39,9 +39,9 @@ func (v *variant) move(step int) *terms.Move {
 }
 
 // party returns a party, with a policy of its own if it has one.
-func (v *variant) party(capital string) *scenarios.Party {
+func (v *variant) party(capital string) *model.Party {
 	v.Parties = slices.Clone(v.Parties)
-	p := &v.Parties[slices.IndexFunc(v.Parties, func(p scenarios.Party) bool { return p.Capital == capital })]
+	p := &v.Parties[slices.IndexFunc(v.Parties, func(p model.Party) bool { return p.Capital == capital })]
 	if p.Policy != nil {
 		p.Policy = new(*p.Policy)
 	}
@@ -71,7 +71,7 @@ func (v *variant) extendHorizon(by terms.Duration) {
 
 // apply makes edits in the variant, with the same effect as editedFile has on the text.
 func (v *variant) apply(edits []sharedEdit) {
-	removed, added := map[int]bool{}, map[int][]scenarios.Step{}
+	removed, added := map[int]bool{}, map[int][]model.Step{}
 	for i := range edits {
 		e := &edits[i]
 		switch step, isStep := e.step(); {
@@ -91,7 +91,7 @@ func (v *variant) apply(edits []sharedEdit) {
 	if len(removed)+len(added) == 0 {
 		return
 	}
-	script := make([]scenarios.Step, 0, len(v.Script)+len(edits))
+	script := make([]model.Step, 0, len(v.Script)+len(edits))
 	for i := range v.Script {
 		if script = append(script, added[i]...); !removed[i] {
 			script = append(script, v.Script[i])
@@ -102,7 +102,7 @@ func (v *variant) apply(edits []sharedEdit) {
 
 // keepingTimes returns the file with some changes, in which all other steps keep their random times.
 func (f *changeFinder) keepingTimes(edited *faultfile.File, changes []*Change) (*faultfile.File, error) {
-	if !slices.ContainsFunc(f.scenario.Script, func(x scenarios.Step) bool { return x.IsDrawn() }) {
+	if !slices.ContainsFunc(f.scenario.Script, func(x model.Step) bool { return x.IsDrawn() }) {
 		return edited, nil
 	}
 	v := newVariant(f.scenario)
@@ -127,12 +127,12 @@ func (f *changeFinder) canApply(changes []*Change) bool {
 // aliasedParts returns the keys at the top of a file, such as "plans", below which a YAML alias
 // repeats a value. An edit there can change several things, and only the text shows which.
 func (f *changeFinder) aliasedParts(text string) map[string]bool {
-	parts, seen := map[string]bool{}, map[scenarios.Position]string{}
+	parts, seen := map[string]bool{}, map[model.Position]string{}
 	if !strings.Contains(text, "&") || !strings.Contains(text, "*") || f.document() == nil {
 		return parts
 	}
-	var walk func(d *scenarios.Document, path []string)
-	walk = func(d *scenarios.Document, path []string) {
+	var walk func(d *model.Document, path []string)
+	walk = func(d *model.Document, path []string) {
 		for i, key := range keysOf(d) {
 			walk(d.Items[i], append(path, key))
 		}

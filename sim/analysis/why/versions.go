@@ -7,7 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // This file names the version that a changed answer is for. Another change can remove an amendment,
@@ -21,7 +21,7 @@ type changedVote struct {
 }
 
 // addVote adds a change of a capital's answer.
-func (f *changeFinder) addVote(k Kind, capital string, v *changedVote, edits ...edit) *Change {
+func (f *changeFinder) addVote(k Kind, capital string, v *changedVote, edits ...fileEdit) *Change {
 	c := f.addChangeBy(k, []string{capital}, v.text.with(f.versionName(v.round, v.round.version)), edits...)
 	c.vote = v
 	return c
@@ -46,7 +46,7 @@ func (f *changeFinder) versionName(r *round, version int) string {
 func (f *changeFinder) withVersion(c Change, version int) Change {
 	if v := c.vote; v != nil {
 		c.phrase.after = " " + v.text.with(f.versionName(v.round, version))
-		c.Text = report.Clean(c.phrase.with(c.variant))
+		c.Text = wording.Clean(c.phrase.with(c.variant))
 	}
 	return c
 }

@@ -4,20 +4,20 @@ import (
 	"fmt"
 	"strings"
 
+	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/report"
-	prose "github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // words writes capitals, plans, terms and times as the run's report does. Its own methods write
 // what only this package needs.
 type words struct {
-	report.Words
-	usesSeconds bool // see [scenarios.Scenario.UsesSeconds]
+	wording.Words
+	usesSeconds bool // see [model.Scenario.UsesSeconds]
 }
 
-func wordsIn(s *scenarios.Scenario) words { return words{report.WordsIn(s), s.UsesSeconds} }
+func wordsIn(s *model.Scenario) words { return words{wording.WordsIn(s), s.UsesSeconds} }
 
 // day writes "day 6". In a scenario that uses seconds, the day alone says too little, so it adds the time.
 func (w words) day(at terms.Instant) string {
@@ -31,7 +31,7 @@ func (w words) day(at terms.Instant) string {
 func (w words) termName(id string) string { return w.Terms([]string{id}) }
 
 // statusText writes the state of a plan at the end of a run: "EXPIRED on 1 December 2023, 05:00".
-func statusText(w report.Words, v *terms.PlanView) string {
+func statusText(w wording.Words, v *terms.PlanView) string {
 	state, rest, _ := w.OwnState(v)
 	if a := v.Agreement; a != nil && (a.Status == terms.Expired || a.Status == terms.Collapsed) {
 		state = "ADOPTED, then " + state

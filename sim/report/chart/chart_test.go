@@ -14,8 +14,8 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"pgregory.net/rapid"
 
-	"github.com/parley-sim/parley/sim/internal/testing/golden"
 	"github.com/parley-sim/parley/sim/report/chart"
+	"github.com/parley-sim/parley/sim/simtest/golden"
 )
 
 // cases returns reports with all kinds of charts and a table, by the names of their golden files.

@@ -13,12 +13,12 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/notes"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
+	"github.com/parley-sim/parley/cmd/internal/cluster/notes"
 	"github.com/parley-sim/parley/node/record"
-	"github.com/parley-sim/parley/node/textfile"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/node/support/textfile"
 )
 
 // BackupResult is the JSON of parley backup.

@@ -9,9 +9,9 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/node/bench"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/node/support/text"
 )
 
 func BenchCommand(e *console.Env) *cli.Command {

@@ -7,16 +7,16 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/agenda"
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
-	"github.com/parley-sim/parley/cmd/internal/launch"
-	"github.com/parley-sim/parley/node/advice"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cluster/agenda"
+	"github.com/parley-sim/parley/cmd/internal/cluster/launch"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 func InitCommand(e *console.Env) *cli.Command {
@@ -83,7 +83,7 @@ func directoryTable(made *host.Conference, folder string) string {
 }
 
 // sharedText says what the folders of the capitals tell of the file.
-func sharedText(made *host.Conference, s *scenarios.Scenario, plans []string) (told string) {
+func sharedText(made *host.Conference, s *model.Scenario, plans []string) (told string) {
 	if len(plans) > 0 {
 		told = "All capitals can read these plans, even if nobody proposes them: " + console.And(plans) + ".\n"
 	}
@@ -95,8 +95,8 @@ func sharedText(made *host.Conference, s *scenarios.Scenario, plans []string) (t
 }
 
 // unlistedText names what the charter of a fixed agenda tells beyond the listed plans, in a line for each term.
-func unlistedText(s *scenarios.Scenario) (lines string) {
-	words := report.WordsIn(s)
+func unlistedText(s *model.Scenario) (lines string) {
+	words := wording.WordsIn(s)
 	for _, x := range agenda.Unlisted(s) {
 		t := x.Term
 		value := func(v terms.Value) string { return words.Value(t.ID, v) }

@@ -10,17 +10,17 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
-	"github.com/parley-sim/parley/cmd/internal/keep"
-	"github.com/parley-sim/parley/node/advice"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cluster/keep"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/record"
+	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // initFromBackup creates the directories into which a backup can be restored: those of the founders,
@@ -49,7 +49,7 @@ func initFromBackup(e *console.Env, c *cli.Context, file, folder string) error {
 		return err
 	}
 	maps.Copy(places, placeholders)
-	scenario, _ := keep.Public(&scenarios.Scenario{Charter: *founding})
+	scenario, _ := keep.Public(&model.Scenario{Charter: *founding})
 	made, err := host.CreateConference(folder, founding, []byte(scenario), places, c.Bool("chaos"))
 	if err == nil {
 		made, err = addAdmitted(made, admitted, places)
@@ -134,7 +134,7 @@ func stepsToNewCluster(e *console.Env, source, folder string) string {
 	if inputs.IsBackup(source) {
 		from = source
 		if b, err := inputs.ReadBackup(e, source); err == nil { // otherwise the first step reports the error
-			who = report.Clean(console.And(memberIDs(b)))
+			who = wording.Clean(console.And(memberIDs(b)))
 		}
 	}
 	data := advice.Flag("data", folder)

@@ -8,17 +8,18 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/notes"
-	"github.com/parley-sim/parley/cmd/internal/proof"
-	"github.com/parley-sim/parley/node/advice"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
+	"github.com/parley-sim/parley/cmd/internal/cluster/notes"
+	"github.com/parley-sim/parley/cmd/internal/cluster/proof"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/record"
+	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // RestoreResult is the JSON of parley restore.
@@ -178,7 +179,7 @@ func restore(e *console.Env, c *cli.Context) error {
 		text += "\n"
 	}
 	if absent := absentMembers(done.Record, configs, without); len(absent) > 0 {
-		text += report.Clean("Not restored, because their directories are missing or were not selected: "+console.And(absent)) + ".\n"
+		text += wording.Clean("Not restored, because their directories are missing or were not selected: "+console.And(absent)) + ".\n"
 	}
 	if done.History != "" {
 		text += fmt.Sprintf("The restored record starts a new history, with id %s.\n", done.History)
@@ -204,7 +205,7 @@ func warnOfOverdue(e *console.Env, state *terms.State, configs []*host.Config) {
 	for _, v := range state.OpenPlans() {
 		if v.Closes != 0 && v.Closes <= now {
 			e.PrintErr("parley: warning: the deadline for the vote on %s has passed, and restoring does not reset it.\n"+
-				"The vote will close immediately after the restore, counting only the votes in this record", report.Clean(v.ID))
+				"The vote will close immediately after the restore, counting only the votes in this record", wording.Clean(v.ID))
 		}
 	}
 }
@@ -219,7 +220,7 @@ func dryRunText(e *console.Env, c *cli.Context, done *host.RestoreResult, p *pro
 	state := done.Record.State
 	members := memberIDs(done.Record)
 	fmt.Fprintf(&b, "%s is intact, and all signatures are valid: %s\nCapitals: %s. The record ends at %s.\n\n",
-		done.From, report.Clean(backupText(&done.Info)), report.Clean(strings.Join(members, ", ")),
+		done.From, wording.Clean(backupText(&done.Info)), wording.Clean(strings.Join(members, ", ")),
 		timeIn(state.Charter(), done.Info.Now))
 	b.WriteString(p.Brief(e.Style(c)))
 	var err error
@@ -227,7 +228,7 @@ func dryRunText(e *console.Env, c *cli.Context, done *host.RestoreResult, p *pro
 		fmt.Fprintf(&b, "\nA restore would drop %s from the record on %s:\n",
 			text.Count(len(x.Moves), "move"), text.Join(x.Capitals, "and"))
 		from := x.Moves[0].Result.Sequence
-		write := report.WordsForCommands(state.Charter()).RecordWriterFrom(&b, from, e.Style(c))
+		write := report.RecordWriterFrom(wording.WordsForCommands(state.Charter()), &b, from, e.Style(c))
 		for _, earlier := range done.Record.Entries() {
 			if earlier.Result.Sequence < from {
 				err = errors.Join(err, write(&earlier))

@@ -6,14 +6,14 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/node/advice"
-	"github.com/parley-sim/parley/node/child"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/record"
-	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/child"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // warnIfCannotStart says what would keep a cluster from starting with a restored record.
@@ -39,7 +39,7 @@ func warnIfCannotStart(e *console.Env, c *cli.Context, b *record.Backup, configs
 	absent := console.Those(absentMembers(b, conference.Configs, without), votes)
 	if len(absent) > 0 {
 		e.PrintErr("parley: warning: the cluster cannot start after this restore. It would wait for all voting nodes, "+
-			"and these have no directory in %s: %s.", who.Data, report.Clean(console.And(absent)))
+			"and these have no directory in %s: %s.", who.Data, wording.Clean(console.And(absent)))
 	}
 	lost := console.Those(absentMembers(b, conference.Configs, nil), votes)
 	if len(lost) == len(console.Those(memberIDs(b), votes)) {
@@ -47,7 +47,7 @@ func warnIfCannotStart(e *console.Env, c *cli.Context, b *record.Backup, configs
 	} else if len(absent) > 0 {
 		e.PrintErr("Restore those nodes where they are or, if they are lost, use --without %s.\n"+
 			"A lost directory may need no restore: %s rebuilds it, or prints the steps.",
-			report.Clean(child.Quote(strings.Join(slices.Concat(without, absent), ","))),
+			wording.Clean(child.Quote(strings.Join(slices.Concat(without, absent), ","))),
 			advice.CommandOn("up", "", append(advice.Flag("data", who.Data), "--detach")...))
 	}
 }

@@ -12,12 +12,12 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/cmd/internal/commands/movecmd"
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/node"
-	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/terms"
 )
 

@@ -8,17 +8,18 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
-	"github.com/parley-sim/parley/cmd/internal/proof"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
+	"github.com/parley-sim/parley/cmd/internal/cluster/proof"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/record"
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // VerifyResult is the JSON of parley verify.
@@ -191,5 +192,5 @@ func differenceText(move uint64, file, own *record.Backup) string {
 
 // timeIn writes a time of a record as its rows do, and with the zone.
 func timeIn(charter *terms.Charter, at terms.Instant) string {
-	return text.OneLine(report.WordsForCommands(charter).When(at) + " " + charter.Zone.String())
+	return text.OneLine(wording.WordsForCommands(charter).When(at) + " " + charter.Zone.String())
 }

@@ -9,13 +9,14 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/analysis/deals"
 	"github.com/parley-sim/parley/sim/analysis/power"
 	"github.com/parley-sim/parley/sim/report/chart"
-	"github.com/parley-sim/parley/sim/report/text"
 )
 
 const analyzeHelp = `Analyzes the parties' positions and the voting rules to show whether a deal
@@ -91,7 +92,7 @@ func AnalyzeCommand(e *console.Env) *cli.Command {
 
 // analyze prints whether there is a deal as soon as that is known, and then the counts, which can
 // take much longer. JSON is printed whole, at the end.
-func analyze(e *console.Env, c *cli.Context, s *scenarios.Scenario, choice power.Choice) error {
+func analyze(e *console.Env, c *cli.Context, s *model.Scenario, choice power.Choice) error {
 	title, plans := text.OneLine(cmp.Or(s.Title, s.ID)), deals.Options{Plan: choice.Plan, Procedure: choice.Procedure}
 	zone, err := findZone(c.Context, e, s, choice)
 	if err != nil {
@@ -156,7 +157,7 @@ func chartText(e *console.Env, c *cli.Context, title string, sections []chart.Se
 	return b.String()
 }
 
-func countCoalitions(e *console.Env, c *cli.Context, s *scenarios.Scenario, choice power.Choice) (*power.Report, error) {
+func countCoalitions(e *console.Env, c *cli.Context, s *model.Scenario, choice power.Choice) (*power.Report, error) {
 	bar := e.NewProgress("counting coalitions", 1)
 	defer bar.Done()
 	o := power.Options{Seed: console.SeedOf(c, s), Samples: c.Int("samples")}
@@ -165,7 +166,7 @@ func countCoalitions(e *console.Env, c *cli.Context, s *scenarios.Scenario, choi
 
 // compareDeals analyses the deals of a scenario. It returns nil if no capital has a score sheet, or
 // if there are too many deals. In the second case, it prints which terms to leave out.
-func compareDeals(ctx context.Context, e *console.Env, s *scenarios.Scenario, c power.Choice) (*deals.Result, error) {
+func compareDeals(ctx context.Context, e *console.Env, s *model.Scenario, c power.Choice) (*deals.Result, error) {
 	bar := e.NewProgress("comparing deals", 1)
 	defer bar.Done()
 	r, err := deals.Analyze(ctx, s, deals.Options{Plan: c.Plan, Procedure: c.Procedure,
@@ -183,7 +184,7 @@ func compareDeals(ctx context.Context, e *console.Env, s *scenarios.Scenario, c 
 }
 
 // findZone finds the zone of possible agreement. If ctx ends, it does not wait for the search.
-func findZone(ctx context.Context, e *console.Env, s *scenarios.Scenario, c power.Choice) (*deals.Zone, error) {
+func findZone(ctx context.Context, e *console.Env, s *model.Scenario, c power.Choice) (*deals.Zone, error) {
 	bar := e.NewProgress("comparing red lines and needs", 1)
 	defer bar.Done()
 	zone, err := console.UntilInterrupted(ctx, func() (*deals.Zone, error) {

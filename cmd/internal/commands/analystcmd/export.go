@@ -7,10 +7,10 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/cmd/internal/web/editor"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/workbench"
 )
 
 const exportHelp = `Exports a scenario as a briefing, or as a spreadsheet of the parties'
@@ -63,7 +63,7 @@ func ExportCommand(e *console.Env) *cli.Command {
 
 func export(e *console.Env, c *cli.Context) error {
 	out := c.String("output")
-	o := workbench.ExportOptions{Format: strings.TrimPrefix(strings.ToLower(filepath.Ext(out)), "."), Simulated: c.Bool("simulated")}
+	o := editor.ExportOptions{Format: strings.TrimPrefix(strings.ToLower(filepath.Ext(out)), "."), Simulated: c.Bool("simulated")}
 	switch {
 	case !slices.Contains([]string{"docx", "html", "md", "xlsx", "csv"}, o.Format):
 		return console.Usagef("export: expected -o with a .docx, .html, .md, .xlsx or .csv file\n" +
@@ -92,8 +92,8 @@ func export(e *console.Env, c *cli.Context) error {
 	if err := e.Reserve(out, console.Document, c.Args().First(), c.String("since")); err != nil {
 		return err
 	}
-	x, err := console.Await(c.Context, e, "preparing "+o.Format, func() (*workbench.Exported, error) {
-		return workbench.ExportWithout(c.Context, src.Scenario, o, c.StringSlice("without")...)
+	x, err := console.Await(c.Context, e, "preparing "+o.Format, func() (*editor.Exported, error) {
+		return editor.ExportWithout(c.Context, src.Scenario, o, c.StringSlice("without")...)
 	})
 	if c.Err() != nil {
 		return c.Err()

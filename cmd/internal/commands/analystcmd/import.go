@@ -7,10 +7,10 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
-	"github.com/parley-sim/parley/scenarios/domains"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/analyst/domains"
 )
 
 const importHelp = `Creates a scenario from a spreadsheet of positions, or from a negotiation

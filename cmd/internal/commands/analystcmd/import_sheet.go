@@ -10,11 +10,11 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
-	"github.com/parley-sim/parley/node/advice"
-	"github.com/parley-sim/parley/node/textfile"
-	"github.com/parley-sim/parley/sim/workbench"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/cmd/internal/web/editor"
+	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/textfile"
 )
 
 // importSheet makes a scenario from a spreadsheet of positions.
@@ -24,7 +24,7 @@ func importSheet(e *console.Env, c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	x, err := console.UntilInterrupted(c.Context, func() (*workbench.Imported, error) { return readSheet(c.Context, name, o) })
+	x, err := console.UntilInterrupted(c.Context, func() (*editor.Imported, error) { return readSheet(c.Context, name, o) })
 	if err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func writeImported(e *console.Env, c *cli.Context, text string) error {
 	return e.WriteBytes(out, old.Encode(text))
 }
 
-func sheetOptions(e *console.Env, c *cli.Context) (o workbench.ImportOptions, err error) {
+func sheetOptions(e *console.Env, c *cli.Context) (o editor.ImportOptions, err error) {
 	for _, flag := range []string{"format", "profile", "steps", "bargain"} {
 		if c.IsSet(flag) {
 			return o, console.Usagef("import: --%s applies only to domains, but %s is a spreadsheet", flag, c.Args().First())
@@ -88,7 +88,7 @@ func sheetOptions(e *console.Env, c *cli.Context) (o workbench.ImportOptions, er
 	if c.String("output") != "" {
 		id = filepath.Base(c.String("output"))
 	}
-	o = workbench.ImportOptions{Name: strings.TrimSuffix(id, filepath.Ext(id)), Sheet: c.String("sheet"), Layout: c.String("layout"), Roles: c.StringSlice("column"), Same: c.StringSlice("same")}
+	o = editor.ImportOptions{Name: strings.TrimSuffix(id, filepath.Ext(id)), Sheet: c.String("sheet"), Layout: c.String("layout"), Roles: c.StringSlice("column"), Same: c.StringSlice("same")}
 	o.Command = importLine(c)
 	for _, name := range c.StringSlice("new") {
 		o.Same = append(o.Same, "="+name)
@@ -128,17 +128,17 @@ func decoded(src []byte) string {
 	return f.Text
 }
 
-func readSheet(ctx context.Context, name string, o workbench.ImportOptions) (*workbench.Imported, error) {
+func readSheet(ctx context.Context, name string, o editor.ImportOptions) (*editor.Imported, error) {
 	f, err := os.Open(name)
 	if err != nil {
 		return nil, console.Usagef("import: %v", err)
 	}
 	defer func() { _ = f.Close() }()
-	src, err := io.ReadAll(io.LimitReader(f, workbench.MaxSheet+1))
+	src, err := io.ReadAll(io.LimitReader(f, editor.MaxSheet+1))
 	if err != nil {
 		return nil, console.Usagef("import: %v", err)
 	}
-	x, err := workbench.ImportFile(ctx, name, src, o)
+	x, err := editor.ImportFile(ctx, name, src, o)
 	if err != nil && ctx.Err() == nil {
 		err = console.Usagef("import: %s:\n%v", name, err)
 	}

@@ -9,16 +9,17 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
-	"github.com/parley-sim/parley/cmd/internal/proof"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
+	"github.com/parley-sim/parley/cmd/internal/cluster/proof"
 	"github.com/parley-sim/parley/node/record"
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 func RecordCommand(e *console.Env) *cli.Command {
@@ -73,7 +74,7 @@ func movePrinter(ctx context.Context, e *console.Env, c *cli.Context, s *connect
 	if err != nil {
 		return nil, 0, err
 	}
-	return s.Words(charter).RecordWriterFrom(e.Stdout, from, e.Style(c)), 1, nil
+	return report.RecordWriterFrom(s.Words(charter), e.Stdout, from, e.Style(c)), 1, nil
 }
 
 // isScenario tells a scenario from a backup. What is neither counts as a damaged backup, unless it is named like a scenario.
@@ -101,7 +102,7 @@ func recordOfScenario(e *console.Env, c *cli.Context) error {
 		return err
 	}
 	moves, from := played.Report.Record, c.Uint64("from")
-	show := report.WordsIn(played.Report.Scenario).RecordWriterFrom(e.Stdout, from, e.Style(c))
+	show := report.RecordWriterFrom(wording.WordsIn(played.Report.Scenario), e.Stdout, from, e.Style(c))
 	if c.Bool("json") {
 		moves = slices.DeleteFunc(moves, func(x terms.Entry) bool { return x.Result.Sequence < from })
 		show = func(x *terms.Entry) error { return json.NewEncoder(e.Stdout).Encode(x) }

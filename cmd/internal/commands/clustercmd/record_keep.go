@@ -9,26 +9,27 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/keep"
-	"github.com/parley-sim/parley/cmd/internal/notes"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/worker"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
+	"github.com/parley-sim/parley/cmd/internal/cluster/keep"
+	"github.com/parley-sim/parley/cmd/internal/cluster/notes"
 	"github.com/parley-sim/parley/node"
-	"github.com/parley-sim/parley/node/child"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/support/child"
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/report/text"
-	"github.com/parley-sim/parley/sim/worker"
 )
 
 // typedSource is what parley record --keep reads.
 type typedSource struct {
 	record []terms.Entry
 	notes  []notes.Note
-	plans  []scenarios.Plan // of the conference's file
-	gap    error            // why notes may be missing
+	plans  []model.Plan // of the conference's file
+	gap    error        // why notes may be missing
 }
 
 // keepResult is the JSON of parley record --keep.

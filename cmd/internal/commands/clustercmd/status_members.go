@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // membersText has the rule for new plans once the members have changed, and the open proposals to change them.
@@ -57,5 +57,5 @@ func membersText(ctx context.Context, s *connect.Session, st *host.ConferenceSta
 		agreed := cmp.Or(strings.Join(o.By, ", "), "nobody")
 		notes += fmt.Sprintf("Open proposal to %s (agreed: %s). %s\n", aim, agreed, connect.WouldNeed(*charter, list, &o))
 	}
-	return report.Clean(notes) + "\n"
+	return wording.Clean(notes) + "\n"
 }

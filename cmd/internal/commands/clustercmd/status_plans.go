@@ -7,12 +7,12 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // maxMovesRead is the longest record that a plain status reads to count the votes.
@@ -37,7 +37,7 @@ func planLines(ctx context.Context, s *connect.Session, st *host.ConferenceStatu
 		return outcomeLines(s, st.Plans, recordUnread)
 	}
 	for i := range st.Plans {
-		page.Para(text.Plain, "", "  ", words.PlanLine(&st.Plans[i]))
+		page.Para(text.Plain, "", "  ", report.PlanLine(words, &st.Plans[i]))
 	}
 	return page.String()
 }
@@ -68,7 +68,7 @@ func (shown *shownStatus) readPlans(ctx context.Context, e *console.Env, c *cli.
 	shown.RecordUnread = true
 	if charter, err := s.ReadCharter(ctx); err == nil {
 		for i := range st.Plans {
-			shown.Plans = append(shown.Plans, report.PlanJSON(charter, &st.Plans[i]))
+			shown.Plans = append(shown.Plans, report.PlanJSONOfCharter(charter, &st.Plans[i]))
 		}
 	}
 	return outcomeLines(s, st.Plans, recordUnread)

@@ -5,10 +5,10 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/launch"
-	"github.com/parley-sim/parley/node/advice"
-	"github.com/parley-sim/parley/sim/live"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/launch"
+	"github.com/parley-sim/parley/cmd/internal/web/live"
+	"github.com/parley-sim/parley/node/support/advice"
 )
 
 // wantsControl reports whether to print a control link. By default, only a terminal gets one, because others

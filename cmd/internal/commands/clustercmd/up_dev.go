@@ -10,11 +10,11 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/parley-sim/parley/cmd/internal/build"
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/packaging/build"
+	"github.com/parley-sim/parley/cmd/internal/web/live"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
-	"github.com/parley-sim/parley/sim/live"
 )
 
 // capitals are the running capitals of a conference. Each is a process, or they all run in this

@@ -12,14 +12,15 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/depth"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
+	"github.com/parley-sim/parley/cmd/internal/web/page"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/page"
+	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 var trees = []string{"ash", "birch", "cedar", "dale", "elm", "fir"}
@@ -253,7 +254,7 @@ func (k *talks) checkOutputs() {
 			continue
 		}
 		var b strings.Builder
-		_ = words.WriteVotes(&b, &v, nil, style)
+		_ = report.WriteVotes(words, &b, &v, nil, style)
 		k.checkVote("plan", b.String(), &v, true)
 		status.Plans = []terms.PlanView{v}
 		k.checkVote("status", planLines(ctx, s, status, style), &v, false)
@@ -273,7 +274,7 @@ func (k *talks) checkRecord() {
 		k.t.Fatal(err)
 	}
 	var row strings.Builder
-	then, write := terms.New(terms.Options{}), s.Words(charter).RecordWriter(&row, report.Options{Width: 200})
+	then, write := terms.New(terms.Options{}), report.RecordWriter(s.Words(charter), &row, report.Options{Width: 200})
 	for _, e := range k.record {
 		row.Reset()
 		then.Apply(&e.Move)
@@ -304,7 +305,7 @@ func TestOutputsAgreeWithTheStateMachine(t *testing.T) {
 					members, plan := membersOf(k.state), fmt.Sprint("plan", k.random.IntN(i+1))
 					result := k.move(members[k.random.IntN(len(members))], terms.Move{Verb: terms.VerbConsent, Plan: plan})
 					if v, _ := k.state.Plan(plan); !result.Refused && v.Outcome == terms.Open {
-						answer := report.WordsForCommands(k.founded.Charter()).Answer("RECORDED:", k.record, report.Options{Width: 200})
+						answer := report.Answer(wording.WordsForCommands(k.founded.Charter()), "RECORDED:", k.record, report.Options{Width: 200})
 						k.checkVote("the answer", answer, &v, false)
 					}
 				}

@@ -9,36 +9,36 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/typed"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/typed"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // faultKinds has an item for each fault of a script that is also a command.
 var faultKinds = []struct {
-	kind      scenarios.FaultKind
+	kind      model.FaultKind
 	usage     string
 	arguments string
 	example   string
 }{
-	{scenarios.FaultCrash, "kill nodes, keeping their data", "CAPITAL [CAPITAL...]", "leader"},
-	{scenarios.FaultRestart, "restart crashed nodes (default: all)", "[CAPITAL... | everything]", "kyiv"},
-	{scenarios.FaultIsolate, "disconnect nodes from all others", "CAPITAL [CAPITAL...]", "kyiv"},
-	{scenarios.FaultCut, "cut the link between two nodes in both directions", "CAPITAL CAPITAL", "kyiv moscow"},
-	{scenarios.FaultPartition, "split the network into two or more sides", "SIDE SIDE [SIDE...]", "kyiv,paris london,moscow,ankara"},
-	{scenarios.FaultSlow, "delay messages on one link or all of a node's links", "CAPITAL [CAPITAL]", "kyiv moscow --by 200ms"},
-	{scenarios.FaultDrop, "drop some messages on one link or all of a node's links", "CAPITAL [CAPITAL]", "kyiv moscow --rate 30%"},
-	{scenarios.FaultHeal, "repair one link, a node's links or all links", "[everything | CAPITAL | CAPITAL CAPITAL]", "kyiv moscow"},
+	{model.FaultCrash, "kill nodes, keeping their data", "CAPITAL [CAPITAL...]", "leader"},
+	{model.FaultRestart, "restart crashed nodes (default: all)", "[CAPITAL... | everything]", "kyiv"},
+	{model.FaultIsolate, "disconnect nodes from all others", "CAPITAL [CAPITAL...]", "kyiv"},
+	{model.FaultCut, "cut the link between two nodes in both directions", "CAPITAL CAPITAL", "kyiv moscow"},
+	{model.FaultPartition, "split the network into two or more sides", "SIDE SIDE [SIDE...]", "kyiv,paris london,moscow,ankara"},
+	{model.FaultSlow, "delay messages on one link or all of a node's links", "CAPITAL [CAPITAL]", "kyiv moscow --by 200ms"},
+	{model.FaultDrop, "drop some messages on one link or all of a node's links", "CAPITAL [CAPITAL]", "kyiv moscow --rate 30%"},
+	{model.FaultHeal, "repair one link, a node's links or all links", "[everything | CAPITAL | CAPITAL CAPITAL]", "kyiv moscow"},
 }
 
 // faultDetails has the help of the flag that says how bad a fault is.
-var faultDetails = map[scenarios.FaultKind]string{
-	scenarios.FaultSlow: "delay each message by `TIME`, such as 200ms",
-	scenarios.FaultDrop: "drop `SHARE` of the messages, such as 30%",
+var faultDetails = map[model.FaultKind]string{
+	model.FaultSlow: "delay each message by `TIME`, such as 200ms",
+	model.FaultDrop: "drop `SHARE` of the messages, such as 30%",
 }
 
 func FaultCommands(e *console.Env) (all []*cli.Command) {
@@ -61,20 +61,20 @@ func FaultCommands(e *console.Env) (all []*cli.Command) {
 }
 
 // TypedFault reads the fault of a command. It can still name the leader.
-func TypedFault(e *console.Env, c *cli.Context, charter *terms.Charter) (*scenarios.Fault, error) {
+func TypedFault(e *console.Env, c *cli.Context, charter *terms.Charter) (*model.Fault, error) {
 	return readFault(c, charter, func(warning string) { e.PrintErr("parley: warning: %s", warning) })
 }
 
 // clusterFault is like TypedFault, but leaves out the warning that a link is too slow. That warning has the limit
 // of a simulation, and the command reports the effect on the cluster itself.
-func clusterFault(e *console.Env, c *cli.Context, charter *terms.Charter) (*scenarios.Fault, error) {
-	if c.Command.Name == string(scenarios.FaultSlow) {
+func clusterFault(e *console.Env, c *cli.Context, charter *terms.Charter) (*model.Fault, error) {
+	if c.Command.Name == string(model.FaultSlow) {
 		return readFault(c, charter, nil)
 	}
 	return TypedFault(e, c, charter)
 }
 
-func readFault(c *cli.Context, charter *terms.Charter, warn func(string)) (*scenarios.Fault, error) {
+func readFault(c *cli.Context, charter *terms.Charter, warn func(string)) (*model.Fault, error) {
 	line, err := typed.Read(c, typed.Names{Charter: charter})
 	if errors.As(err, &typed.FormError{}) {
 		return nil, console.Usagef("%s: %v\nExample: %s", c.Command.Name, err, exampleOf(c.Command.Name))
@@ -99,7 +99,7 @@ func exampleOf(command string) string {
 }
 
 // causeFault carries out a fault, and says what is now so.
-func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, kind scenarios.FaultKind) error {
+func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, kind model.FaultKind) error {
 	s.UseKeysOf(s.Configs)
 	conference, notAllowed := conferenceForFaults(s)
 	known, err := s.ReadCharter(ctx)
@@ -107,7 +107,7 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 		return cmp.Or(notAllowed, err)
 	}
 	charter := connect.WithCapitalsOf(*known, s.Configs) // while all are down, it has only the founders
-	if kind == scenarios.FaultRestart && c.NArg() > 0 {  // a restart can name an admitted capital whose directory is lost
+	if kind == model.FaultRestart && c.NArg() > 0 {      // a restart can name an admitted capital whose directory is lost
 		for _, id := range s.MissingDirectories() {
 			charter = connect.WithCapitalsOf(*charter, []*host.Config{{Capital: id}})
 		}
@@ -121,7 +121,7 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 	}
 	note := connect.BeginNote(ctx, s.Client, connect.ClockOf(s.Config))
 	var done string
-	if kind == scenarios.FaultCrash || kind == scenarios.FaultRestart {
+	if kind == model.FaultCrash || kind == model.FaultRestart {
 		done, err = crashOrRestart(ctx, e, c, s, conference, f)
 	} else {
 		done, err = changeLines(ctx, c, s, conference, f)
@@ -169,8 +169,8 @@ func conferenceForFaults(s *connect.Session) (*host.Conference, error) {
 }
 
 // withLeader puts the capital that leads in the place of the word leader.
-func withLeader(ctx context.Context, s *connect.Session, f *scenarios.Fault,
-	charter *terms.Charter) (*scenarios.Fault, error) {
+func withLeader(ctx context.Context, s *connect.Session, f *model.Fault,
+	charter *terms.Charter) (*model.Fault, error) {
 	if !f.NamesLeader(charter) {
 		return f, nil
 	}

@@ -12,13 +12,13 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/launch"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
+	"github.com/parley-sim/parley/cmd/internal/cluster/launch"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 var errNoFolder = errors.New("the data directory is missing")
@@ -47,9 +47,9 @@ func (p partlyDone) Unwrap() error { return p.error }
 
 // crashOrRestart carries out a fault of machines, and returns what it did.
 func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session,
-	conference *host.Conference, f *scenarios.Fault) (string, error) {
+	conference *host.Conference, f *model.Fault) (string, error) {
 	var rebuilt []string
-	if f.Kind == scenarios.FaultRestart {
+	if f.Kind == model.FaultRestart {
 		rebuilt = launch.RebuildLost(e, s, conference, f.Capitals...)
 	}
 	st := s.Status(ctx, nil, node.Local)
@@ -77,7 +77,7 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 		skipped = append(skipped, console.Usagef("%s is missing %s data directory.\n%s",
 			conference.Folder, console.And(whose), s.MissingAdvice(missing...)))
 	}
-	canDoPart := f.Kind == scenarios.FaultRestart && len(configs) > 0
+	canDoPart := f.Kind == model.FaultRestart && len(configs) > 0
 	if len(skipped) > 0 && !canDoPart {
 		return "", fmt.Errorf("%w.\nNothing was changed", errors.Join(skipped...))
 	}
@@ -87,16 +87,16 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 		isFrozen := isDown && connect.PIDOf(configs, config.Capital) != 0
 		var err error
 		switch {
-		case f.Kind == scenarios.FaultCrash && (!isDown || isFrozen):
+		case f.Kind == model.FaultCrash && (!isDown || isFrozen):
 			err = conference.Crash(ctx, config)
-		case f.Kind == scenarios.FaultRestart && isDown:
+		case f.Kind == model.FaultRestart && isDown:
 			options := launch.StartOptions(e, true, launch.LastLogLevel(config))
 			err = conference.Restart(c.Context, config, options) // a long record takes longer than --wait
 		default:
 			unchanged = append(unchanged, config.Capital)
 			continue
 		}
-		if err != nil && isFrozen && f.Kind == scenarios.FaultRestart { // the other nodes can start all the same
+		if err != nil && isFrozen && f.Kind == model.FaultRestart { // the other nodes can start all the same
 			frozen = append(frozen, config.Capital)
 			continue
 		}
@@ -106,7 +106,7 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 		changed = append(changed, config.Capital)
 	}
 	did, already := "Crashed: ", "Already down: "
-	if f.Kind == scenarios.FaultRestart {
+	if f.Kind == model.FaultRestart {
 		did, already = "Restarted: ", "Already running: "
 	}
 	var sentences []string
@@ -130,7 +130,7 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 }
 
 // expelledText names the capitals that a fault hits by name, although they are no members any more.
-func expelledText(n *host.Network, f *scenarios.Fault) string {
+func expelledText(n *host.Network, f *model.Fault) string {
 	named := slices.Concat(f.Capitals, slices.Concat(f.Sides...))
 	for _, l := range f.Links {
 		named = append(named, l.From, l.To)
@@ -145,7 +145,7 @@ func expelledText(n *host.Network, f *scenarios.Fault) string {
 // changeLines carries out a fault of lines, and returns what it did. A node loses only what it
 // sends, so both ends of a line are told.
 func changeLines(ctx context.Context, c *cli.Context, s *connect.Session, conference *host.Conference,
-	f *scenarios.Fault) (string, error) {
+	f *model.Fault) (string, error) {
 	ids := append(console.NamesOf(conference.Configs, func(x *host.Config) string { return x.Capital }), conference.Missing()...)
 	receivers := map[string][]string{}
 	for _, l := range f.AffectedLinks(ids) {
@@ -183,34 +183,34 @@ func whyUnchanged(conference *host.Conference, errs []error) string {
 }
 
 // lineFault returns what a fault of lines does to the messages from one capital to some others.
-func lineFault(f *scenarios.Fault, to []string) api.Fault {
+func lineFault(f *model.Fault, to []string) api.Fault {
 	switch f.Kind {
-	case scenarios.FaultHeal:
+	case model.FaultHeal:
 		return api.Fault{Do: api.FaultHeal, To: to}
-	case scenarios.FaultSlow:
+	case model.FaultSlow:
 		return api.Fault{Do: api.FaultSlow, To: to, By: f.By.String()}
-	case scenarios.FaultDrop:
+	case model.FaultDrop:
 		return api.Fault{Do: api.FaultDrop, To: to, Rate: f.Rate}
 	}
 	return api.Fault{Do: api.FaultCut, To: to}
 }
 
 // linesDone says what a fault of lines did.
-func linesDone(f *scenarios.Fault) string {
+func linesDone(f *model.Fault) string {
 	var links [][2]string
 	for _, l := range f.Links {
 		links = append(links, [2]string{l.From, l.To})
 	}
 	lines := connect.LinksText(links)
 	switch {
-	case f.Kind == scenarios.FaultIsolate:
+	case f.Kind == model.FaultIsolate:
 		return "Isolated: " + console.And(f.Capitals) + "."
-	case f.Kind == scenarios.FaultPartition:
+	case f.Kind == model.FaultPartition:
 		sides := console.NamesOf(f.Sides, func(side []string) string { return strings.Join(side, ", ") })
 		return "Partitioned: " + strings.Join(sides, " | ") + "."
-	case f.Kind == scenarios.FaultCut:
+	case f.Kind == model.FaultCut:
 		return "Cut: " + lines + "."
-	case f.Kind == scenarios.FaultSlow, f.Kind == scenarios.FaultDrop:
+	case f.Kind == model.FaultSlow, f.Kind == model.FaultDrop:
 		return "Now " + connect.Impairment(lineFault(f, nil)) + ": " + lines + "."
 	case lines != "":
 		return "Healed: " + lines + "."

@@ -1,21 +1,21 @@
 package faultcmd
 
-import "github.com/parley-sim/parley/scenarios"
+import "github.com/parley-sim/parley/scenarios/model"
 
 // purposes has the first paragraph of each command's help.
-var purposes = map[scenarios.FaultKind]string{
-	scenarios.FaultCrash: "Kills the given capitals' nodes. Their data is kept.\n",
-	scenarios.FaultRestart: "Restarts the given nodes, or all nodes that are down. An expelled capital's\n" +
+var purposes = map[model.FaultKind]string{
+	model.FaultCrash: "Kills the given capitals' nodes. Their data is kept.\n",
+	model.FaultRestart: "Restarts the given nodes, or all nodes that are down. An expelled capital's\n" +
 		"node is restarted only if you specify it. A lost node directory is rebuilt if\n" +
 		"you put its key back at DIR/CAPITAL/signing.key.\n",
-	scenarios.FaultIsolate: "Cuts all links to and from the given nodes, which keep running.\n",
-	scenarios.FaultCut:     "Cuts the link between two nodes in both directions.\n",
-	scenarios.FaultPartition: "Splits the network into sides that cannot reach each other. Each SIDE is a\n" +
+	model.FaultIsolate: "Cuts all links to and from the given nodes, which keep running.\n",
+	model.FaultCut:     "Cuts the link between two nodes in both directions.\n",
+	model.FaultPartition: "Splits the network into sides that cannot reach each other. Each SIDE is a\n" +
 		"comma-separated list of capitals.\n",
-	scenarios.FaultSlow: "Delays messages between two nodes, or on all of one node's links.\n",
-	scenarios.FaultDrop: "Drops a share of the messages between two nodes, or on all of one node's\n" +
+	model.FaultSlow: "Delays messages between two nodes, or on all of one node's links.\n",
+	model.FaultDrop: "Drops a share of the messages between two nodes, or on all of one node's\n" +
 		"links.\n",
-	scenarios.FaultHeal: "Removes network faults from all links, from one node's links, or from the\n" +
+	model.FaultHeal: "Removes network faults from all links, from one node's links, or from the\n" +
 		"link between two nodes.\n",
 }
 

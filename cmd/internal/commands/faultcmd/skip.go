@@ -9,15 +9,16 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node"
-	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // skipResult is the JSON of parley skip.
@@ -208,7 +209,7 @@ func awaitTime(ctx context.Context, s *connect.Session, target terms.Instant) (r
 // clocksText says what the clocks show after a skip.
 func clocksText(charter *terms.Charter, out *skipResult) string {
 	return fmt.Sprintf("All clocks are now %s ahead. It is day %d.\n",
-		report.Ahead(out.SkippedSeconds), report.WordsForCommands(charter).Day(out.Now))
+		report.Ahead(out.SkippedSeconds), wording.WordsForCommands(charter).Day(out.Now))
 }
 
 // fellDue sets out.Events to what the clock has caused since an earlier state, and words them.

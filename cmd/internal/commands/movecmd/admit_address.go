@@ -8,12 +8,12 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
-	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // checkAddresses returns an error if a member has one of the addresses of a new capital. If the
@@ -51,7 +51,7 @@ func checkAddresses(ctx context.Context, e *console.Env, s *connect.Session, id,
 			case x.ID == id || !sameAddress(address, known.Raft) && !sameAddress(address, known.API):
 			case !x.Expelled:
 				return console.Usagef("%s",
-					report.Clean("admit: "+address+" is already used by "+x.ID+". Give "+
+					wording.Clean("admit: "+address+" is already used by "+x.ID+". Give "+
 						id+" a different address with --raft or --interface"))
 			case apiAddress != "":
 				e.PrintErr("parley: %s was used by %s, which has been expelled. "+

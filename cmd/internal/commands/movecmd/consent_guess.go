@@ -7,13 +7,13 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // tellGuess says on standard error what a yes has gone to, if it has named no version or no length, and there were several.
@@ -38,7 +38,7 @@ func guessedVersion(ctx context.Context, s *connect.Session, m *terms.Move, vers
 		return ""
 	}
 	record, _ := newestRecord(ctx, s) // the move is sent, so the warning is due even without the changes
-	words := report.WordsForCommands(s.Charter)
+	words := wording.WordsForCommands(s.Charter)
 	proposed := 0
 	for i := range record {
 		x := &record[i]
@@ -73,7 +73,7 @@ func newestRecord(ctx context.Context, s *connect.Session) (record []terms.Entry
 
 // changesOf says how a plan has come to a version: whether it was proposed again, and who has changed what since.
 func changesOf(charter *terms.Charter, record []terms.Entry, plan string, upTo int) string {
-	words := report.WordsForCommands(charter)
+	words := wording.WordsForCommands(charter)
 	var proposal, amendments string
 	for i := range record {
 		m, version := &record[i].Move, connect.VersionMadeBy(&record[i])

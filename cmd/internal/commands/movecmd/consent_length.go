@@ -7,11 +7,11 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 const lengthHelp = `Without --for, you agree to the most recently requested duration. If several
@@ -56,7 +56,7 @@ func endsRequest(e *terms.Event, m *terms.Move) bool {
 }
 
 func requestsText(s *connect.Session, requests []*terms.Move) (lines string) {
-	words := report.WordsForCommands(s.Charter)
+	words := wording.WordsForCommands(s.Charter)
 	for _, m := range requests {
 		lines += "  " + text.OneLine(words.Moves([]string{m.Capital}, m, true)) + "\n"
 	}

@@ -10,13 +10,13 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // memberMove is one capital's move to admit or expel another.
@@ -153,7 +153,7 @@ func (mm *memberMove) agree(ctx context.Context, m *terms.Move, subject string) 
 	mm.isCarried = state.Carried
 	text := answerText(e, c, s, m, a)
 	if len(state.Agreed) > 0 {
-		text += report.Clean(fmt.Sprintf("Agreed: %s. Not yet agreed: %s. Rule: %s.", strings.Join(state.Agreed, ", "),
+		text += wording.Clean(fmt.Sprintf("Agreed: %s. Not yet agreed: %s. Rule: %s.", strings.Join(state.Agreed, ", "),
 			cmp.Or(strings.Join(state.NotYet, ", "), "nobody"), state.Needs)) + "\n"
 	}
 	if state.Carried && m.Verb == terms.VerbExpel {

@@ -9,12 +9,12 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // lateSeating is a change of the voters that a command has asked for, but that its admission or expulsion has left
@@ -83,7 +83,7 @@ func (l *lateSeating) support(ctx context.Context, mm *memberMove) error {
 	if !c.Bool("json") { // the JSON keeps one object for each capital
 		err = e.Print("%s", answerText(e, c, s, m, a))
 	} else if !mm.isRecorded {
-		e.PrintErr("parley: %s's move to change the voters failed: %s", m.Capital, report.Clean(a.Reason))
+		e.PrintErr("parley: %s's move to change the voters failed: %s", m.Capital, wording.Clean(a.Reason))
 	}
 	if err != nil || !mm.isRecorded {
 		return errors.Join(err, console.Exit(outcomeStatus[a.Outcome]))
@@ -117,5 +117,5 @@ func (mm *memberMove) missingSupport(list api.CapitalList, m *terms.Move, open *
 	who, as := mm.whoRuns(missing, m.Capital)
 	told := fmt.Sprintf("The voters have not changed yet. %s Not yet agreed: %s. To agree%s",
 		connect.WouldNeed(*mm.s.Charter, list, open), console.And(missing), who)
-	return mm.e.Wrap(mm.c, report.Clean(told)) + "\n  " + mm.command(m.Verb, open.Capital, as, flags...) + "\n"
+	return mm.e.Wrap(mm.c, wording.Clean(told)) + "\n  " + mm.command(m.Verb, open.Capital, as, flags...) + "\n"
 }

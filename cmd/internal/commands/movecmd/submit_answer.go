@@ -8,13 +8,14 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // mostRetold is the longest record that is read for the row of one move.
@@ -31,13 +32,13 @@ func answerText(e *console.Env, c *cli.Context, s *connect.Session, m *terms.Mov
 	word := map[node.Outcome]string{node.Recorded: "RECORDED:", node.Refused: "REFUSED:"}[a.Outcome]
 	var row string
 	if word != "" && a.Sequence > 0 {
-		row = words.Answer(word, recordUpTo(c.Context, s, m, a), style)
+		row = report.Answer(words, word, recordUpTo(c.Context, s, m, a), style)
 	} else {
 		if a.MayBeRecorded {
 			word = cmp.Or(word, "UNKNOWN:")
 		}
-		row = words.NoAnswer(cmp.Or(word, "NOT RECORDED:"), m, style)
-		reason := report.Clean(a.Reason)
+		row = report.NoAnswer(words, cmp.Or(word, "NOT RECORDED:"), m, style)
+		reason := wording.Clean(a.Reason)
 		if a.Outcome == node.Unknown { // advice can have a line for each step; a refusal can quote a user's text
 			reason = text.Clean(a.Reason)
 		}

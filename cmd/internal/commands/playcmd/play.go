@@ -9,18 +9,18 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
-	"github.com/parley-sim/parley/cmd/internal/play"
-	"github.com/parley-sim/parley/node/advice"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cli/play"
+	"github.com/parley-sim/parley/cmd/internal/cli/worker"
+	processes "github.com/parley-sim/parley/cmd/internal/cluster/processes"
+	"github.com/parley-sim/parley/cmd/internal/web/live"
 	"github.com/parley-sim/parley/node/host"
-	"github.com/parley-sim/parley/node/textfile"
+	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/sim"
-	processes "github.com/parley-sim/parley/sim/cluster"
-	"github.com/parley-sim/parley/sim/live"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
-	"github.com/parley-sim/parley/sim/worker"
 )
 
 func PlayCommand(e *console.Env, app func() *cli.App) *cli.Command {

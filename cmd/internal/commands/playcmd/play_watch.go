@@ -6,16 +6,16 @@ import (
 	"path/filepath"
 	"sync"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/node/advice"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node/host"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
 func (p *player) mark() error {
-	mark := connect.PlayMark{Page: p.page.Address, InDays: p.game.Script.Own.Dating == scenarios.DayNumbers}
+	mark := connect.PlayMark{Page: p.page.Address, InDays: p.game.Script.Own.Dating == model.DayNumbers}
 	mark.UsesSeconds = p.game.Script.Own.UsesSeconds
 	return os.WriteFile(filepath.Join(p.folder, connect.PlayedFile), []byte(console.JSONLine(mark)), 0o600)
 }

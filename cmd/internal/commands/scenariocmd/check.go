@@ -9,12 +9,12 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/agent"
-	"github.com/parley-sim/parley/sim/report/text"
 )
 
 const checkHelp = `Checks scenario files for errors and warnings, without running them.
@@ -67,21 +67,21 @@ func check(e *console.Env, name string, quiet bool) (result map[string]any, summ
 	s, err := inputs.Read(e, name)
 	if err != nil {
 		say("%s", inputs.ErrorText(err))
-		wrong := []scenarios.Problem{{Text: err.Error()}}
-		if errs := (*scenarios.Errors)(nil); errors.As(err, &errs) {
+		wrong := []model.Problem{{Text: err.Error()}}
+		if errs := (*model.Errors)(nil); errors.As(err, &errs) {
 			wrong = errs.Problems
 		}
 		return map[string]any{"file": name, "valid": false, "scenario": "", "errors": problems(wrong), "warnings": problems(nil)}, ""
 	}
-	var wrong []scenarios.Problem
+	var wrong []model.Problem
 	programs := sim.Programs(s.Scenario)
 	for _, id := range slices.Sorted(maps.Keys(programs)) {
 		if _, err := agent.Find(programs[id], filepath.Dir(s.File)); err != nil {
-			wrong = append(wrong, scenarios.Problem{Path: "capitals." + id + ".policy.program", Text: err.Error()})
+			wrong = append(wrong, model.Problem{Path: "capitals." + id + ".policy.program", Text: err.Error()})
 			say("%s: capitals.%s.policy.program: %v", s.File, id, err)
 		}
 	}
-	for _, w := range scenarios.FoldWarnings(s.Warnings) {
+	for _, w := range model.FoldWarnings(s.Warnings) {
 		say("warning: %s", w)
 	}
 	if len(wrong) == 0 {
@@ -92,7 +92,7 @@ func check(e *console.Env, name string, quiet bool) (result map[string]any, summ
 }
 
 // problems returns mistakes or warnings for JSON.
-func problems(all []scenarios.Problem) []any {
+func problems(all []model.Problem) []any {
 	out := []any{}
 	for _, p := range all {
 		out = append(out, map[string]any{"line": p.Pos.Line, "column": p.Pos.Column, "path": p.Path, "text": p.Text, "hint": p.Hint})

@@ -11,15 +11,16 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
-	"github.com/parley-sim/parley/cmd/internal/webpage"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cli/webpage"
+	"github.com/parley-sim/parley/cmd/internal/web/editor"
+	"github.com/parley-sim/parley/cmd/internal/web/editor/web"
+	"github.com/parley-sim/parley/cmd/internal/web/live"
+	"github.com/parley-sim/parley/cmd/internal/web/page"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/live"
-	"github.com/parley-sim/parley/sim/report/page"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/trace"
-	"github.com/parley-sim/parley/sim/workbench"
-	"github.com/parley-sim/parley/sim/workbench/web"
 )
 
 const editHelp = `Opens a scenario in the browser editor. Drag a fault or a move on the Run
@@ -55,7 +56,7 @@ func EditCommand(e *console.Env) *cli.Command {
 			if err != nil {
 				return console.Usagef("edit: %v", err)
 			}
-			engine := workbench.New(func(ctx context.Context, s *scenarios.Scenario, text []byte) (*trace.Run, error) {
+			engine := editor.New(func(ctx context.Context, s *model.Scenario, text []byte) (*trace.Run, error) {
 				runs, err := inputs.PlayTraced(ctx, e, &inputs.Source{Scenario: s, Text: text}, false, s.Seed)
 				if err != nil {
 					return nil, err

@@ -3,7 +3,7 @@ package scenariocmd
 import (
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
 )
 
 // ReplaceOldJUnit writes why a command line was refused over the JUnit report that it names, so that

@@ -7,12 +7,12 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
-	"github.com/parley-sim/parley/cmd/internal/keep"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cli/worker"
+	"github.com/parley-sim/parley/cmd/internal/cluster/keep"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/worker"
 )
 
 // checkKeep returns an error if the run cannot be kept. A run with a slow program can be dear, so

@@ -7,13 +7,14 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 func logOfFile(e *console.Env, c *cli.Context) error {
@@ -41,7 +42,7 @@ func logOfFile(e *console.Env, c *cli.Context) error {
 
 // momentOfLog returns the time of --when, also in words.
 func momentOfLog(c *cli.Context, r *sim.Report) (terms.Instant, string, error) {
-	words, start := report.WordsIn(r.Scenario), r.Scenario.Start
+	words, start := wording.WordsIn(r.Scenario), r.Scenario.Start
 	end := start.Add(r.Horizon())
 	if !c.IsSet("when") {
 		return end + 1, "at the end of the run", nil

@@ -7,15 +7,15 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/attach"
-	"github.com/parley-sim/parley/cmd/internal/connect"
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cli/worker"
+	"github.com/parley-sim/parley/cmd/internal/cluster/attach"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/worker"
 )
 
 // runAttached plays one scenario on the cluster of --data.
@@ -80,12 +80,12 @@ func checkAttachedFlags(c *cli.Context) error {
 // refusalOfInvalid follows the errors of a file. If one is about the plan of a vote, the author may mean a plan
 // that only the cluster has.
 func refusalOfInvalid(err error, folder string) error {
-	isInVote := func(p scenarios.Problem) bool {
+	isInVote := func(p model.Problem) bool {
 		m := terms.Move{Verb: terms.Verb(p.Path[strings.LastIndex(p.Path, ".")+1:])}
 		return m.IsAnswer() || m.Verb == terms.VerbAmend || m.Verb == terms.VerbCall
 	}
 	var unusable *inputs.Unusable
-	var invalid *scenarios.Errors
+	var invalid *model.Errors
 	hasProblems := errors.As(err, &unusable) && errors.As(unusable.Files[0].Err, &invalid)
 	wayOn := "Correct the errors above, and try again."
 	if hasProblems && slices.ContainsFunc(invalid.Problems, isInVote) {

@@ -5,9 +5,9 @@ import (
 	"reflect"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/cli/worker"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/worker"
 )
 
 func TestCompareReplays(t *testing.T) {

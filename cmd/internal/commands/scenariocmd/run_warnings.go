@@ -8,22 +8,22 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
-	"github.com/parley-sim/parley/node/advice"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cli/worker"
+	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/text"
-	"github.com/parley-sim/parley/sim/worker"
 )
 
 // mostWarnings is how many warnings of a file follow its report.
 const mostWarnings = 3
 
 // printWarnings prints the first of a file's warnings, since one of them can explain a failed expectation.
-func printWarnings(e *console.Env, run *report.Run, all []scenarios.Problem) {
-	all = scenarios.FoldWarnings(slices.DeleteFunc(all, func(w scenarios.Problem) bool { return w.Cosmetic }))
+func printWarnings(e *console.Env, run *report.Run, all []model.Problem) {
+	all = model.FoldWarnings(slices.DeleteFunc(all, func(w model.Problem) bool { return w.Cosmetic }))
 	file, shown := run.Scenario.File, min(len(all), mostWarnings)
 	if run.Vote != nil || !inputs.CanReadAgain(file) { // parley check would see the file's own vote, or could not read the input again
 		shown = len(all)
@@ -39,7 +39,7 @@ func printWarnings(e *console.Env, run *report.Run, all []scenarios.Problem) {
 
 // printSurprises tells where a run did not go as its file says. It returns those warnings of the file
 // that have not been told: by it, or when the file was loaded.
-func printSurprises(ctx context.Context, e *console.Env, s *inputs.Source, run *report.Run) []scenarios.Problem {
+func printSurprises(ctx context.Context, e *console.Env, s *inputs.Source, run *report.Run) []model.Problem {
 	all, untold := report.Warnings(run, s.Text)
 	if w := report.OldDefault(ctx, run, s.Text); w != nil {
 		all = append(all, *w)
@@ -47,7 +47,7 @@ func printSurprises(ctx context.Context, e *console.Env, s *inputs.Source, run *
 	for _, alike := range groupWarnings(all, func(w report.Warning) string { return w.Cure }) {
 		printWarning(e, s.File, alike...)
 	}
-	return slices.DeleteFunc(untold, func(w scenarios.Problem) bool { return w.Misread })
+	return slices.DeleteFunc(untold, func(w model.Problem) bool { return w.Misread })
 }
 
 // groupWarnings groups the warnings that have the same key, in the order of their first appearance.

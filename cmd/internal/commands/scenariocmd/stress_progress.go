@@ -5,7 +5,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
 )
 
 // stressProgress shows a bar or, in a pipe, a line every 30 s: build servers end a job that stays silent.

@@ -13,14 +13,14 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/build"
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
-	"github.com/parley-sim/parley/node/advice"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cli/worker"
+	"github.com/parley-sim/parley/cmd/internal/packaging/build"
+	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
-	"github.com/parley-sim/parley/sim/worker"
 )
 
 func SweepCommand(e *console.Env) *cli.Command {
@@ -139,7 +139,7 @@ func shardOf(c *cli.Context) (sweep.Shard, error) {
 func onRaft(e *console.Env, w *sweep.Sweep) sweep.Player {
 	return func(ctx context.Context, run int) (*sweep.Result, error) {
 		s := w.Variant(run)
-		hasFaults := slices.ContainsFunc(s.Script, func(x scenarios.Step) bool { return x.Fault != nil })
+		hasFaults := slices.ContainsFunc(s.Script, func(x model.Step) bool { return x.Fault != nil })
 		job := worker.Job{Scenario: s, Brief: !hasFaults} // the run without faults takes its random delays from the timeline
 		r := e.Pool.Play(ctx, &job)
 		if r.Err != nil && ctx.Err() == nil {

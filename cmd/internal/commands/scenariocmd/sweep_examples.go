@@ -6,11 +6,11 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/worker"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
-	"github.com/parley-sim/parley/sim/worker"
 )
 
 // writeExamples writes the files of --examples, if that is set, and names them in the summary.
@@ -20,7 +20,7 @@ func writeExamples(e *console.Env, c *cli.Context, w *sweep.Sweep, sum *sweep.Su
 		return nil
 	}
 	stop := e.CountSeconds("minimizing examples")
-	examples, err := sum.Examples(c.Context, s, func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+	examples, err := sum.Examples(c.Context, s, func(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
 		return playOnRaft(ctx, e, s)
 	})
 	if stop(); err != nil {
@@ -69,7 +69,7 @@ func failedExample(e *console.Env, c *cli.Context, w *sweep.Sweep, s *sweep.Summ
 		return "", ""
 	}
 	run := s.FailedRuns[0].Run
-	name, text, err := w.FailedExample(c.Context, run, func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
+	name, text, err := w.FailedExample(c.Context, run, func(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
 		r := e.Pool.Play(ctx, &worker.Job{Scenario: s, On: backendOf(w)})
 		return r.Report, r.Err
 	})

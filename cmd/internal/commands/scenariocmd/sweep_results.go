@@ -6,7 +6,7 @@ import (
 	"io"
 	"os"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 )
 

@@ -9,10 +9,10 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
-	"github.com/parley-sim/parley/cmd/internal/webpage"
-	"github.com/parley-sim/parley/sim/class"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cli/webpage"
+	"github.com/parley-sim/parley/cmd/internal/teaching/class"
 )
 
 const classHelp = `Hosts a negotiation in which students play the capitals on their phones.

@@ -12,12 +12,12 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/node/advice"
-	"github.com/parley-sim/parley/node/child"
-	"github.com/parley-sim/parley/scenarios/lessons"
-	"github.com/parley-sim/parley/sim/lesson"
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
+	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
+	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/child"
+	"github.com/parley-sim/parley/node/support/text"
 )
 
 func LessonCommand(e *console.Env) *cli.Command {
@@ -59,7 +59,7 @@ type lessonCall struct {
 func (l *lessonCall) run(word string, args []string) error {
 	words := map[string]func([]string) error{"": l.list, "list": l.list, "start": l.start, "check": l.check, "hint": l.hint,
 		"solution": l.solution, "report": l.reportClass, "new": l.newOwn, "pack": l.pack,
-		"brief": func(args []string) error { return l.show(args, func(x *lessons.Lesson) string { return x.Brief }) },
+		"brief": func(args []string) error { return l.show(args, func(x *exercises.Lesson) string { return x.Brief }) },
 		"notes": l.notes,
 	}
 	if isNumber := word != "" && strings.Trim(word, "0123456789") == ""; isNumber {
@@ -78,7 +78,7 @@ func (l *lessonCall) run(word string, args []string) error {
 }
 
 func (l *lessonCall) list([]string) error {
-	all, err := lessons.All()
+	all, err := exercises.All()
 	if err != nil {
 		return err
 	}
@@ -235,13 +235,13 @@ func (l *lessonCall) notes(args []string) error {
 			return noSuchPuzzle(word)
 		}
 	}
-	return l.show(args, func(x *lessons.Lesson) string { return x.Notes })
+	return l.show(args, func(x *exercises.Lesson) string { return x.Notes })
 }
 
 // show prints one text of an exercise, such as the task. The parameter "text" is the function that
 // returns this text. The argument on the command line is the exercise's number or folder.
-func (l *lessonCall) show(args []string, text func(*lessons.Lesson) string) error {
-	var x *lessons.Lesson
+func (l *lessonCall) show(args []string, text func(*exercises.Lesson) string) error {
+	var x *exercises.Lesson
 	if len(args) > 0 {
 		x, _ = lesson.Find(args[0]) // nil: there is no such exercise, so the argument must be a folder
 		if x == nil && lesson.IsOwn(args[0]) {

@@ -11,15 +11,15 @@ import (
 	"strings"
 	"time"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
-	"github.com/parley-sim/parley/cmd/internal/webpage"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cli/webpage"
+	"github.com/parley-sim/parley/cmd/internal/cli/worker"
+	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
+	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
+	"github.com/parley-sim/parley/cmd/internal/web/page"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/scenarios/lessons"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/lesson"
-	"github.com/parley-sim/parley/sim/report/page"
-	"github.com/parley-sim/parley/sim/worker"
 )
 
 // check grades the student's files, saves the progress in the folder, and prints the grade.
@@ -154,7 +154,7 @@ func (l *lessonCall) reportClass(dirs []string) error {
 		return err
 	}
 	marking := lesson.Marking{Programs: programs, Originals: originals, StudentsAt: level,
-		Player: func(x *lessons.Lesson) lesson.Player { return &lessonPlayer{l.Pool, programs, x.Number == 0} }}
+		Player: func(x *exercises.Lesson) lesson.Player { return &lessonPlayer{l.Pool, programs, x.Number == 0} }}
 	stop := l.CountSeconds("grading")
 	all, err := marking.GradeAll(l.c.Context, dirs)
 	stop()

@@ -6,11 +6,11 @@ import (
 	"os"
 	"slices"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/scenarios/lessons"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
+	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
+	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/lesson"
-	"github.com/parley-sim/parley/sim/report/text"
 )
 
 // This file has the parts of parley lesson that are about a teacher's own exercises.
@@ -19,12 +19,12 @@ var errStrangersProgram = errors.New("this custom exercise runs an external prog
 	"which would run with your user permissions. If you trust the program, add --allow-programs")
 
 // trusts reports whether parley lesson check may run the programs of an exercise.
-func (l *lessonCall) trusts(x *lessons.Lesson) bool {
+func (l *lessonCall) trusts(x *exercises.Lesson) bool {
 	return x.Number > 0 || l.c.Bool("allow-programs")
 }
 
 // findExercise returns an exercise of Parley by its number or id, or a teacher's own by its path.
-func findExercise(word string) (*lessons.Lesson, error) {
+func findExercise(word string) (*exercises.Lesson, error) {
 	x, err := lesson.Find(word)
 	if _, missing := os.Stat(word); err != nil && missing == nil {
 		return lesson.Load(word)
@@ -33,12 +33,12 @@ func findExercise(word string) (*lessons.Lesson, error) {
 }
 
 // headed returns a text of an exercise below its title, without characters that control a terminal.
-func headed(x *lessons.Lesson, body string) string {
+func headed(x *exercises.Lesson, body string) string {
 	return text.Clean(x.Heading()+"\n\n"+body) + "\n"
 }
 
 // nameOfExercise returns "exercise 3" or, for a teacher's own, "the exercise".
-func nameOfExercise(x *lessons.Lesson) string {
+func nameOfExercise(x *exercises.Lesson) string {
 	if x.Number == 0 {
 		return "the exercise"
 	}

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/scenarios/lessons"
-	"github.com/parley-sim/parley/sim/lesson"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
+	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
 )
 
 var (
@@ -19,7 +19,7 @@ var (
 
 // exercisesToMark reads the values of --exercise: the exercises to report, or nil for all, and the teacher's own.
 // Her own exercises alone select nothing, but they join a selection.
-func exercisesToMark(values []string) (set, originals []*lessons.Lesson, err error) {
+func exercisesToMark(values []string) (set, originals []*exercises.Lesson, err error) {
 	for _, value := range values {
 		own, notLoaded := lesson.Load(value)
 		if notLoaded == nil {
@@ -42,7 +42,7 @@ func exercisesToMark(values []string) (set, originals []*lessons.Lesson, err err
 }
 
 // exercisesIn reads a list such as 3,P1-P7.
-func exercisesIn(list string) (set []*lessons.Lesson, err error) {
+func exercisesIn(list string) (set []*exercises.Lesson, err error) {
 	for item := range strings.SplitSeq(list, ",") {
 		some, err := exercisesInRange(strings.TrimSpace(item))
 		if err != nil {
@@ -54,7 +54,7 @@ func exercisesIn(list string) (set []*lessons.Lesson, err error) {
 }
 
 // exercisesInRange reads a range, or the name of one exercise.
-func exercisesInRange(item string) (set []*lessons.Lesson, err error) {
+func exercisesInRange(item string) (set []*exercises.Lesson, err error) {
 	from, to := item, item
 	if ends := labelRange.FindStringSubmatch(item); ends != nil {
 		from, to = ends[1], ends[2]
@@ -80,7 +80,7 @@ func exercisesInRange(item string) (set []*lessons.Lesson, err error) {
 	return set, nil
 }
 
-func exerciseOrPuzzle(word string) (*lessons.Lesson, error) {
+func exerciseOrPuzzle(word string) (*exercises.Lesson, error) {
 	if puzzle := lesson.FindPuzzle(word); puzzle != nil {
 		return puzzle, nil
 	}

@@ -6,10 +6,10 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/webpage"
-	"github.com/parley-sim/parley/sim/live"
-	"github.com/parley-sim/parley/sim/workbench/web"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/webpage"
+	"github.com/parley-sim/parley/cmd/internal/web/editor/web"
+	"github.com/parley-sim/parley/cmd/internal/web/live"
 )
 
 const stageHelp = `Opens the Raft visualizer, which runs real Raft nodes one click at a time.

@@ -13,9 +13,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/depth"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // makeOffer runs a command with a --set for each setting, and checks its status.

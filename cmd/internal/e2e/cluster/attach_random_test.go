@@ -14,9 +14,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // scriptedCluster is a cluster of north, south and isle, on which a test runs files.

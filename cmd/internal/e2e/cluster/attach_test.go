@@ -12,12 +12,12 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
-	"github.com/parley-sim/parley/node/advice"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/check"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 func TestScriptRefusalsChangeNothing(t *testing.T) {

@@ -16,9 +16,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 var (

@@ -14,9 +14,9 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/depth"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 var fiveCapitals = []string{"north", "south", "isle", "lake", "hill"}

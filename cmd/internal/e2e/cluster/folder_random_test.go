@@ -11,8 +11,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // TestEachFolderKeepsItsOwnMoves does at random what people do to the folders of local clusters. In the

@@ -9,13 +9,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
+	"github.com/parley-sim/parley/cmd/internal/cluster/launch"
 	"github.com/parley-sim/parley/cmd/internal/commands"
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
-	"github.com/parley-sim/parley/cmd/internal/inputs"
-	"github.com/parley-sim/parley/cmd/internal/launch"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // handedOut runs parley init, and returns what it prints and what North's folder has beside its keys and addresses.

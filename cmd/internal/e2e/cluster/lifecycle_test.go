@@ -11,9 +11,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 func mustSucceed(t *testing.T, err error) {

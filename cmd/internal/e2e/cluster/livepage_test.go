@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
-	"github.com/parley-sim/parley/sim/report/page/browser"
+	"github.com/parley-sim/parley/cmd/internal/web/browser"
 )
 
 // TestLivePage checks that the page of a running conference shows the moves of its capitals.

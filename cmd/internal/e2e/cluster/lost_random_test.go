@@ -12,10 +12,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/record"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // keeper is a user who keeps the signing keys and a backup, and does only what Parley prints.

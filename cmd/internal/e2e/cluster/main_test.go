@@ -4,9 +4,9 @@ package cluster
 import (
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/connect"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
-	"github.com/parley-sim/parley/sim/report/page/browser"
+	"github.com/parley-sim/parley/cmd/internal/web/browser"
 )
 
 func TestMain(m *testing.M) {

@@ -16,12 +16,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/commands/scenariocmd"
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
+	"github.com/parley-sim/parley/cmd/internal/web/live"
 	"github.com/parley-sim/parley/node/host"
-	"github.com/parley-sim/parley/sim/live"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // headcount words who votes in Raft, and which of these do not answer.

@@ -14,12 +14,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/cmdline"
+	"github.com/parley-sim/parley/cmd/internal/cli/cmdline"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/commands"
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // hostilePlans are names that break a command if it is wrapped, badly quoted, or read as flags.

@@ -8,13 +8,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/notes"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
-	"github.com/parley-sim/parley/cmd/internal/notes"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 )
 
 // typistIn returns a function that types a command in a folder, and checks its status and some of its words.
@@ -162,7 +162,7 @@ func TestALostVetoGetsNoComfortAboutSilence(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := report.WordsIn(s).VoteGoesOn(nil, "north"); got != "If the vote is open, it continues without this move." {
+	if got := wording.WordsIn(s).VoteGoesOn(nil, "north"); got != "If the vote is open, it continues without this move." {
 		t.Errorf("got %q", got)
 	}
 }

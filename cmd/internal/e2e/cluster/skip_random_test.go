@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // outcomesIn lists the outcomes of the plans in the JSON of a command.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/play"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
-	"github.com/parley-sim/parley/cmd/internal/play"
 )
 
 const namedTalks = `capitals: [New Delhi, "Korea, South", {dc: {name: Washington}}]

@@ -10,10 +10,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // wantPlan checks the outcome of a plan, and how many capitals vote in its last stage.

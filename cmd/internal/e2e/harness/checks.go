@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // Timeout limits most waits in these tests. It is long, because the computer may be busy.

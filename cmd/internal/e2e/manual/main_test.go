@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
-	"github.com/parley-sim/parley/sim/report/page/browser"
+	"github.com/parley-sim/parley/cmd/internal/web/browser"
 )
 
 func TestMain(m *testing.M) {

@@ -15,9 +15,9 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/cmdline"
+	"github.com/parley-sim/parley/cmd/internal/cli/cmdline"
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/commands"
-	"github.com/parley-sim/parley/cmd/internal/console"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
 )
 
@@ -134,7 +134,7 @@ func TestPages(t *testing.T) {
 	err = filepath.WalkDir(repo, func(path string, d fs.DirEntry, err error) error {
 		name, _ := filepath.Rel(repo, path)
 		if d != nil && d.IsDir() && (strings.HasPrefix(name, ".") && name != "." || d.Name() == "testdata" || d.Name() == "vendor" ||
-			filepath.Dir(name) == filepath.Join("scenarios", "lessons")) {
+			filepath.Dir(name) == filepath.Join("cmd", "internal", "teaching", "exercises")) {
 			return filepath.SkipDir
 		}
 		if err == nil && filepath.Ext(name) == ".md" {

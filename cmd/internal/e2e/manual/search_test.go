@@ -12,11 +12,11 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/commands"
-	"github.com/parley-sim/parley/cmd/internal/console"
-	"github.com/parley-sim/parley/cmd/internal/manual"
+	"github.com/parley-sim/parley/cmd/internal/packaging/manual"
+	"github.com/parley-sim/parley/cmd/internal/web/browser"
 	"github.com/parley-sim/parley/node/host"
-	"github.com/parley-sim/parley/sim/report/page/browser"
 )
 
 // firstHit types a query into the manual, presses Enter, and describes the block that is then marked.

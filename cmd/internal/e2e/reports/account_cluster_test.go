@@ -8,12 +8,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // clusterWith returns a cluster that has made the moves of a run's record, at their times.

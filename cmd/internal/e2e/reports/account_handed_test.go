@@ -8,12 +8,13 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
+	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
+	"github.com/parley-sim/parley/cmd/internal/web/editor"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/scenarios/lessons"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/lesson"
-	"github.com/parley-sim/parley/sim/workbench"
 )
 
 // This file has the parts of TestAllOutputsTellOneAccount about the briefing and the exercises.
@@ -44,11 +45,11 @@ var (
 )
 
 // checkBriefing compares "What happened" with the record of the moves that were made: the run without policies and faults.
-func checkBriefing(t *testing.T, text string, s *scenarios.Scenario) {
+func checkBriefing(t *testing.T, text string, s *model.Scenario) {
 	t.Helper()
 	made := playTalks(t, somePolicy.ReplaceAllString(text, "{}"), sim.Direct)
 	v, want := &made.Plans[0], recordedAnswers(made)
-	briefing, err := workbench.ExportScenario(t.Context(), s, workbench.ExportOptions{Format: "md"})
+	briefing, err := editor.ExportScenario(t.Context(), s, editor.ExportOptions{Format: "md"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,7 +59,7 @@ func checkBriefing(t *testing.T, text string, s *scenarios.Scenario) {
 	checkSaid(t, "the briefing", happened, made, made.EndedAt, true)
 	checkTries(t, "the briefing's table", papersByParty(content), triesAt(made, made.EndedAt, true), true)
 	checkNoContradiction(t, content)
-	hasFaults := slices.ContainsFunc(s.Script, func(x scenarios.Step) bool { return x.Fault != nil })
+	hasFaults := slices.ContainsFunc(s.Script, func(x model.Step) bool { return x.Fault != nil })
 	if says := strings.Contains(content, "leaves out the scenario’s faults"); says != hasFaults {
 		t.Errorf("the file has faults: %t, but the briefing says that it leaves them out: %t", hasFaults, says)
 	}
@@ -162,11 +163,11 @@ func (p replayer) Play(_ context.Context, games []lesson.Game) (all []lesson.Pla
 func checkExercise(t *testing.T, text string, r *sim.Report, want answers, byFault bool) {
 	t.Helper()
 	file := &fstest.MapFile{Data: []byte(text)}
-	exercise, err := lessons.Load("told", fstest.MapFS{"lesson.yaml": {Data: []byte(tellingExercise)}, "brief.md": {}, "start/s.yaml": file, "solution/s.yaml": file})
+	exercise, err := exercises.Load("told", fstest.MapFS{"lesson.yaml": {Data: []byte(tellingExercise)}, "brief.md": {}, "start/s.yaml": file, "solution/s.yaml": file})
 	if err != nil {
 		t.Fatal(err)
 	}
-	files := map[string][]byte{"s.yaml": file.Data, lessons.AnswersFile: []byte("count: 1\n")}
+	files := map[string][]byte{"s.yaml": file.Data, exercises.AnswersFile: []byte("count: 1\n")}
 	grade, err := lesson.GradeFiles(t.Context(), exercise, files, replayer{r}, lesson.Options{})
 	if err != nil {
 		t.Fatal(err)

@@ -9,11 +9,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/web/page"
+	"github.com/parley-sim/parley/cmd/internal/web/recap"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/report/page"
 	"github.com/parley-sim/parley/sim/trace"
-	"github.com/parley-sim/parley/sim/workbench"
 )
 
 // These read the answers and the outcome back from the sentences of a report, and from the moments of a page.
@@ -97,7 +97,7 @@ var (
 var namesLostAnswer = regexp.MustCompile(`(veto|objection|consent) (of|to) truce was (not recorded in time|dropped)`)
 
 // checkTop checks all moments of a page for guesses, and the last for its answers and its outcome. It returns that moment.
-func checkTop(t *testing.T, output string, moments []workbench.Moment, v *terms.PlanView, want answers) workbench.Moment {
+func checkTop(t *testing.T, output string, moments []recap.Moment, v *terms.PlanView, want answers) recap.Moment {
 	t.Helper()
 	for _, m := range moments {
 		all := fmt.Sprint(m.Badge, m.Headline, m.Reason, m.Parties)
@@ -118,7 +118,7 @@ func checkTop(t *testing.T, output string, moments []workbench.Moment, v *terms.
 	return last
 }
 
-func pageMoments(t *testing.T, r *sim.Report, party string) []workbench.Moment {
+func pageMoments(t *testing.T, r *sim.Report, party string) []recap.Moment {
 	t.Helper()
 	var html strings.Builder
 	if err := page.Write(&html, "", &page.Run{Run: &trace.Run{Scenario: r.Scenario, Seed: r.Seed, On: r.On, Report: r}, For: party}); err != nil {
@@ -127,11 +127,11 @@ func pageMoments(t *testing.T, r *sim.Report, party string) []workbench.Moment {
 	_, data, _ := strings.Cut(html.String(), `id="data"`)
 	data, _, _ = strings.Cut(data[strings.Index(data, ">")+1:], "</script>")
 	return fromJSON[struct {
-		Runs []struct{ Plans []workbench.Moment }
+		Runs []struct{ Plans []recap.Moment }
 	}](t, data).Runs[0].Plans
 }
 
-func liveMoments(t *testing.T, r *sim.Report) (all []workbench.Moment) {
+func liveMoments(t *testing.T, r *sim.Report) (all []recap.Moment) {
 	t.Helper()
 	live := page.NewLive(&r.Scenario.Charter)
 	for i := range r.Record {
@@ -142,7 +142,7 @@ func liveMoments(t *testing.T, r *sim.Report) (all []workbench.Moment) {
 	stream := httptest.NewRecorder()
 	live.Handler().ServeHTTP(stream, httptest.NewRequestWithContext(ended, "GET", "/events?film=1", nil))
 	_, data, _ := strings.Cut(stream.Body.String(), "data: ")
-	for _, part := range fromJSON[[]struct{ Plans []workbench.Moment }](t, data) {
+	for _, part := range fromJSON[[]struct{ Plans []recap.Moment }](t, data) {
 		all = append(all, part.Plans...)
 	}
 	return all

@@ -10,13 +10,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
+	"github.com/parley-sim/parley/cmd/internal/web/recap"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/bubble"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/workbench"
+	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 var accountCapitals = []string{"kyiv", "london", "moscow", "paris"}
@@ -236,14 +237,14 @@ func checkAllOutputs(t *testing.T, seed uint64, seen map[string]int) {
 	want, byFault := told.answers(), told.DecidedBy == "fault"
 
 	var full, rows, quiet, plans strings.Builder
-	wide, cluster := report.Options{Width: 1000}, report.WordsForCommands(&r.Scenario.Charter)
+	wide, cluster := report.Options{Width: 1000}, wording.WordsForCommands(&r.Scenario.Charter)
 	for i := range r.Record {
 		cluster.Take(&r.Record[i])
 	}
 	story := run
 	story.Verbose = true
 	for _, err := range []error{report.Text(&full, &story, wide), report.Text(&rows, &run, wide),
-		report.Summary(&quiet, &run, wide), cluster.WritePlans(&plans, r.Plans, nil, wide)} {
+		report.Summary(&quiet, &run, wide), report.WritePlans(cluster, &plans, r.Plans, nil, wide)} {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -257,7 +258,7 @@ func checkAllOutputs(t *testing.T, seed uint64, seen map[string]int) {
 	checkSentences(t, "run", ending, inRun, want, recorded)
 	checkSentences(t, "plans", plans.String(), v, recorded, recorded)
 	var votes strings.Builder
-	_ = cluster.WriteVotes(&votes, v, nil, wide) // a Builder does not fail
+	_ = report.WriteVotes(cluster, &votes, v, nil, wide) // a Builder does not fail
 	checkVoteTable(t, "plan", votes.String(), v, recorded)
 	shown, live := pageMoments(t, r, ""), liveMoments(t, r)
 	top := checkTop(t, "the page", shown, inRun, want)
@@ -295,15 +296,15 @@ func checkAllOutputs(t *testing.T, seed uint64, seen map[string]int) {
 		t.Errorf("no fault decided, but --quiet has %d lines:\n%s", lines, &quiet)
 	}
 	for _, a := range told.Answers {
-		card := top.Parties[slices.IndexFunc(top.Parties, func(p workbench.Party) bool { return p.ID == a.Capital })]
+		card := top.Parties[slices.IndexFunc(top.Parties, func(p recap.Party) bool { return p.ID == a.Capital })]
 		if (a.Fault != "") != (card.Fault != "") || (a.By == "policy") != strings.Contains(card.Detail, "automatic") {
 			t.Errorf("JSON has %+v, but the card %+v", a, card)
 		}
 		seen[a.Answer]++
 	}
-	class := workbench.Follow(r.Scenario, r.Record).Now
+	class := recap.Follow(r.Scenario, r.Record).Now
 	class.At = int64(r.EndedAt.Sub(r.Scenario.Start))
-	checkMoments(t, "a class", []workbench.Moment{class}, r, false)
+	checkMoments(t, "a class", []recap.Moment{class}, r, false)
 	for _, p := range class.Parties {
 		hasJoined := p.Word == "accepts" && v.Agreement != nil && slices.Contains(v.Agreement.Bound, p.ID) && recorded[p.ID] != "silent"
 		if !strings.Contains(classKinds[p.Word], recorded[p.ID]) && !hasJoined {

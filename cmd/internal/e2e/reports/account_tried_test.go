@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/web/recap"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/workbench"
 )
 
 // This file has the part of TestAllOutputsTellOneAccount that reads every sentence: none names a party
@@ -160,7 +160,7 @@ func checkSaid(t *testing.T, output, text string, r *sim.Report, at terms.Instan
 }
 
 // checkMoments checks the headline, the reason and each card of the moments of a page.
-func checkMoments(t *testing.T, output string, moments []workbench.Moment, r *sim.Report, withNodes bool) {
+func checkMoments(t *testing.T, output string, moments []recap.Moment, r *sim.Report, withNodes bool) {
 	t.Helper()
 	for i, m := range moments {
 		if i+1 < len(moments) && moments[i+1].At == m.At {

@@ -8,7 +8,8 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/why"
 )
@@ -18,8 +19,8 @@ import (
 // checkWhy checks the outcome, the cause and every sentence of an answer. A thorough search also has pairs of changes.
 func checkWhy(t *testing.T, r *sim.Report, text string, byFault, thorough bool) {
 	t.Helper()
-	s, places := r.Scenario, scenarios.Locate("s.yaml", []byte(text))
-	player := func(ctx context.Context, s *scenarios.Scenario, _ bool) (*sim.Report, error) {
+	s, places := r.Scenario, edit.Locate("s.yaml", []byte(text))
+	player := func(ctx context.Context, s *model.Scenario, _ bool) (*sim.Report, error) {
 		return sim.Play(ctx, s, sim.Options{})
 	}
 	a, err := why.Explain(t.Context(), s, r, player, why.Options{Plan: "truce", Seed: r.Seed, Singles: !thorough, Limit: 100, RaftRuns: 1, Places: places})

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/scenarios/domains"
 	"github.com/parley-sim/parley/sim/analysis/deals"
+	"github.com/parley-sim/parley/sim/analyst/domains"
 )
 
 // solution has the correct results for a domain. They were computed without Parley: with fractions,
@@ -61,7 +61,7 @@ func TestImportedDomainsHaveTheirKnownSolutions(t *testing.T) {
 	t.Parallel()
 	for _, want := range solutions {
 		t.Run(want.folder+string(want.format), func(t *testing.T) {
-			r, factor := importedDeals(t, filepath.Join("../../../../scenarios/domains/testdata", want.folder), want.format)
+			r, factor := importedDeals(t, filepath.Join("../../../../sim/analyst/domains/testdata", want.folder), want.format)
 			if !r.Exact || r.Space.Int64() != int64(want.deals) || r.Unanimous.Int64() != int64(want.unanimous) || r.Counts.Pareto.Deals.Int64() != int64(want.pareto) {
 				t.Errorf("got %v deals, %v accepted by all, %v on the Pareto frontier (exact: %v); want %d, %d and %d (exact: true)",
 					r.Space, r.Unanimous, r.Counts.Pareto.Deals, r.Exact, want.deals, want.unanimous, want.pareto)

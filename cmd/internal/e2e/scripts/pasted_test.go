@@ -15,8 +15,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/depth"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // namePieces make up the names of files. If a shell runs one of them, a file named marker appears.

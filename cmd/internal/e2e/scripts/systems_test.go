@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/parley-sim/parley/cmd/internal/cli/webpage"
 	"github.com/parley-sim/parley/cmd/internal/e2e/harness"
-	"github.com/parley-sim/parley/cmd/internal/webpage"
 )
 
 // A snap sees only the folders in the user's home that are not hidden.
@@ -43,7 +43,7 @@ func TestPageForASnapBrowser(t *testing.T) {
 
 // Git for Windows converts line ends by default, unless the project says otherwise.
 func TestGitKeepsLineEnds(t *testing.T) {
-	out, err := exec.Command("git", "check-attr", "text", "--", "../../../../sim/report/htmlfile/frame.html", "../testdata/truce.yaml").Output()
+	out, err := exec.Command("git", "check-attr", "text", "--", "../../web/htmlfile/frame.html", "../testdata/truce.yaml").Output()
 	if err != nil {
 		t.Skipf("NOT RUN: no git, or no clone: %v", err)
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // Kind says what an id stands for.
@@ -48,7 +49,7 @@ func (id ID) slot() ID {
 type Titles map[ID]string
 
 // Add adds what a scenario and its record define.
-func (all Titles) Add(s *scenarios.Scenario, record []terms.Entry) {
+func (all Titles) Add(s *model.Scenario, record []terms.Entry) {
 	for _, c := range s.Charter.Capitals {
 		all[ID{Kind: Capital, Name: c.ID}] = c.Name
 	}
@@ -107,7 +108,7 @@ type Table map[ID]string
 
 // New chooses the new ids. They depend on the titles and on the order of the list, but not on any hidden id.
 func New(ids []ID, titles Titles) Table {
-	taken := map[ID]bool{{Kind: Capital, Name: scenarios.Everyone}: true}
+	taken := map[ID]bool{{Kind: Capital, Name: model.Everyone}: true}
 	for _, id := range slices.DeleteFunc(slices.Clone(ids), titles.Hides) {
 		taken[id.slot()] = true
 	}

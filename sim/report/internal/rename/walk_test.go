@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/policy"
 )
@@ -42,7 +42,7 @@ func TestEveryStringIsClassified(t *testing.T) {
 			}
 		}
 	}
-	for _, root := range []any{scenarios.Scenario{}, sim.Item{}, sim.Wait{}, sim.Unheard{}, policy.Grounds{}} {
+	for _, root := range []any{model.Scenario{}, sim.Item{}, sim.Wait{}, sim.Unheard{}, policy.Grounds{}} {
 		check(reflect.TypeOf(root))
 	}
 }

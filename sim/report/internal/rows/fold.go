@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/sim/report/text"
+	"github.com/parley-sim/parley/node/support/text"
 )
 
 const (

@@ -1,0 +1,79 @@
+package agenda
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/model"
+)
+
+// Whole is like [Under], but keeps the script, the policies and the expectations, in the words of a live charter.
+func Whole(live *terms.Charter, file *model.Scenario) *model.Scenario {
+	s := *file
+	if !live.Rules().HasOpenAgenda() {
+		return &s
+	}
+	s.Charter.Edition, s.Charter.Terms = live.Edition, slices.Clone(live.Terms)
+	r := rewriterOnto(live, file)
+	for _, t := range file.Charter.Terms {
+		Meet(&s.Charter, []terms.Setting{{Term: r.term(t.ID)}})
+	}
+	s.Plans = onto(live, file).Plans
+	s.Script = each(s.Script, r.step)
+	s.Expect = each(s.Expect, r.expectation)
+	s.Parties = each(s.Parties, r.party)
+	s.Requirements = each(s.Requirements, func(x model.Requirement) model.Requirement {
+		x.If, x.Then = r.tests(x.If), r.tests(x.Then)
+		return x
+	})
+	return &s
+}
+
+func (r Rewriter) test(t terms.Test) terms.Test { return *r.condition(terms.Condition{Test: &t}).Test }
+
+func (r Rewriter) tests(all []terms.Test) []terms.Test { return each(all, r.test) }
+
+func (r Rewriter) expectation(e model.Expectation) model.Expectation {
+	e.Terms, e.Condition = r.tests(e.Terms), r.optional(e.Condition)
+	e.All, e.Any = each(e.All, r.expectation), each(e.Any, r.expectation)
+	return e
+}
+
+func (r Rewriter) step(s model.Step) model.Step {
+	s.When = r.optional(s.When)
+	if s.Move != nil {
+		s.Move = r.Move(*s.Move)
+	}
+	if s.Others != nil {
+		s.Others = r.Move(*s.Others)
+	}
+	if s.Trigger != nil {
+		s.Trigger = new(r.expectation(*s.Trigger))
+	}
+	return s
+}
+
+func (r Rewriter) party(p model.Party) model.Party {
+	p.Scores = each(p.Scores, func(x model.Score) model.Score {
+		return model.Score{Term: r.term(x.Term), Test: r.test(x.Test), Points: x.Points}
+	})
+	if p.Policy != nil {
+		p.Policy = new(r.policy(*p.Policy))
+	}
+	return p
+}
+
+func (r Rewriter) policy(p model.Policy) model.Policy {
+	for _, limits := range []*[][]terms.Test{&p.RedLines, &p.Needs, &p.Accepts, &p.Unsure.RedLines, &p.Unsure.Needs} {
+		*limits = each(*limits, r.tests)
+	}
+	p.Unsure.Scores = each(p.Unsure.Scores, r.term)
+	p.Joins = each(p.Joins, func(j model.Join) model.Join {
+		if j.Value != nil {
+			j.Value = new(r.value(j.Term, *j.Value))
+		}
+		j.Term, j.Requires = r.term(j.Term), each(j.Requires, r.condition)
+		return j
+	})
+	return p
+}

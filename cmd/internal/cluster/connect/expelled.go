@@ -1,0 +1,143 @@
+package connect
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// This file finds the expulsions that a cut-off node has missed, for parley status.
+
+// MembersStatus is like [host.Client.Status], but also marks the nodes that do not know of their expulsion.
+// It has an expelled node's plans only if --at names that node. The notes stand before the plans.
+func (s *Session) MembersStatus(ctx context.Context) (st *host.ConferenceStatus, notes string) {
+	st = s.Status(ctx, s.Reader, s.Consistency)
+	missed, notes := s.missedExpulsions(st)
+	markExpelled(st, missed)
+	if member, found := s.memberToRead(st); found && s.At == "" && isReadAtExpelled(st) {
+		s.Reader = s.Interfaces(member)
+		st = s.Status(ctx, s.Reader, node.Local)
+		markExpelled(st, missed)
+	}
+	for _, x := range st.Capitals {
+		if why := missed[x.ID]; why != "" && !x.Answered() { // its state stays "down"
+			notes += why + "\n"
+		}
+	}
+	if !isReadAtExpelled(st) {
+		return st, notes
+	}
+	if s.At != "" {
+		return st, notes + fmt.Sprintf("This is the record of the expelled node %s, not the cluster's. It may lack later moves.\n", st.ReadAt)
+	}
+	notes += "No plans are shown, because no member's record could be read from a running node.\n"
+	if s.expelledRunningAlone(ctx) != nil {
+		notes += "To read the members' record from disk, run " + s.Command("plans", "--local") + ".\n"
+	}
+	own := s.Command("status", append([]string{"--local"}, advice.Flag("at", st.ReadAt)...)...)
+	st.ReadAt, st.Consistency, st.Plans, st.Pledges = "", "", nil, nil
+	return st, notes + "To read the expelled node's old record, run " + own + ".\n"
+}
+
+func isReadAtExpelled(st *host.ConferenceStatus) bool {
+	return slices.ContainsFunc(st.Capitals, func(x host.Machine) bool { return x.ID == st.ReadAt && x.State == host.Expelled })
+}
+
+// memberToRead returns the member with the longest record among those that have answered.
+func (s *Session) memberToRead(st *host.ConferenceStatus) (member host.Peer, found bool) {
+	var longest uint64
+	for _, x := range st.Capitals {
+		i := slices.IndexFunc(s.Peers, func(p host.Peer) bool { return p.Capital == x.ID })
+		if i >= 0 && x.State != host.Expelled && x.Sequence > longest {
+			member, longest = s.Peers[i], x.Sequence
+		}
+	}
+	return member, longest > 0
+}
+
+// missedExpulsions returns a sentence for each capital whose expulsion the status lacks, by its id.
+// The doubts have a line for each stored expulsion that may not be committed.
+func (s *Session) missedExpulsions(st *host.ConferenceStatus) (missed map[string]string, doubts string) {
+	if st.Consistency == "linearizable" || st.Network.Leader != "" { // the status is up to date
+		return nil, ""
+	}
+	missed = map[string]string{}
+	// A stale node can reject a capital that was admitted again, so a rejection does not count against a majority.
+	if i := slices.IndexFunc(st.Capitals, func(x host.Machine) bool { return x.Refuses }); i >= 0 && s.actsForOne() && !st.HasMajority() {
+		missed[s.Config.Capital] = fmt.Sprintf("%s has been expelled, according to node %s.", s.Config.Capital, st.Capitals[i].ID)
+	}
+	nodes := readNodes(s.stoppedAhead(st))
+	stored := latestRecord(nodes, "")
+	if stored == nil || st.History != "" && stored.Info.History != st.History || stored.Info.Sequence <= Furthest(st.Capitals).Sequence {
+		return missed, ""
+	}
+	witness := nodes[slices.IndexFunc(nodes, func(x storedNode) bool { return x.record == stored })]
+	for _, x := range st.Capitals {
+		switch {
+		case !stored.State.IsExpelled(x.ID):
+		case witness.hasRemoved(x.ID):
+			missed[x.ID] = fmt.Sprintf("%s has been expelled, according to the record of the stopped node %s.", x.ID, witness.capital)
+		case missed[x.ID] == "" && x.State != host.Expelled:
+			doubts += fmt.Sprintf("%s may have been expelled: the stopped node %s has stored that move, "+
+				"but its log does not show whether the move was committed.\n", x.ID, witness.capital)
+		}
+	}
+	return missed, doubts
+}
+
+// hasRemoved reports whether the last Raft configuration in a log lacks a node. A log can end with moves that were
+// never committed, but a leader removes a node only after it has applied the expulsion.
+func (log *storedLog) hasRemoved(id string) bool {
+	servers := log.configuration.Servers
+	return len(servers) > 0 && !slices.ContainsFunc(servers, func(x raft.Server) bool { return string(x.ID) == id })
+}
+
+// stoppedAhead returns the stopped nodes on this machine whose records are worth a replay, which can take seconds.
+func (s *Session) stoppedAhead(st *host.ConferenceStatus) (ahead []*host.Config) {
+	if s.Given == "" || s.wholeFolder() == "" {
+		return nil
+	}
+	configs, _, _ := host.ReadableConfigs(s.wholeFolder()) // after an error, there is nothing to read
+	var applied uint64
+	for _, x := range st.Capitals {
+		applied = max(applied, x.AppliedIndex)
+	}
+	for _, config := range configs {
+		if pid, err := config.PID(); pid == 0 && err == nil && inspectLog(config).end.Index > applied {
+			ahead = append(ahead, config)
+		}
+	}
+	if applied > 0 {
+		return ahead
+	}
+	// No node has answered, so only a note is at stake. Raft's configuration shows whether anybody has left.
+	members := storedMembers(ahead)
+	ids := console.NamesOf(members, func(x terms.Capital) string { return x.ID })
+	if !slices.ContainsFunc(st.Capitals, func(x host.Machine) bool { return !slices.Contains(ids, x.ID) }) {
+		return nil
+	}
+	return ahead
+}
+
+// markExpelled corrects a status that comes from nodes that have missed some expulsions.
+func markExpelled(st *host.ConferenceStatus, missed map[string]string) {
+	for i := range st.Capitals {
+		x := &st.Capitals[i]
+		if missed[x.ID] == "" || !x.Answered() || x.State == host.Expelled || x.State == host.Forked {
+			continue
+		}
+		x.State, x.Why = host.Expelled, missed[x.ID]+" Its own node has not heard of that."
+		st.VotersKnown = false // the list of voters is from before the expulsion
+		if st.Leader == x.ID {
+			st.Leader = ""
+		}
+	}
+}

@@ -1,0 +1,43 @@
+package proof
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// describeProvisions writes all that a proposal has beside its articles.
+func (g *page) describeProvisions(d *terms.Draft) {
+	const indent = inner + inner + inner
+	lines := g.words.Provisions(withLabels(*d))
+	if len(lines) > 0 {
+		g.add(inner+inner, "Provisions:")
+	}
+	firstStep := len(lines) - len(d.Steps)
+	for _, line := range lines[:firstStep] {
+		g.add(indent, "%s", line)
+	}
+	for i, x := range d.Steps {
+		g.add(indent, "%s", lines[firstStep+i])
+		if whole := unquoted(x.Title); whole != excerpt(x.Title) { // a title can be all that says what is owed
+			g.Para(text.Plain, indent+"  > ", indent+"  > ", whole)
+		}
+	}
+}
+
+// withLabels returns a copy of a draft with labels for its ids, and with excerpts of its titles.
+func withLabels(d terms.Draft) *terms.Draft {
+	d.Requires, d.LongestOf, d.Steps = labelled(d.Requires), slices.Clone(d.LongestOf), slices.Clone(d.Steps)
+	d.Replaces = labels(d.Replaces, planLabel)
+	for i, l := range d.LongestOf {
+		if l.While != nil {
+			d.LongestOf[i].While = &labelled([]terms.Condition{*l.While})[0]
+		}
+	}
+	for i := range d.Steps {
+		x := &d.Steps[i]
+		x.ID, x.Title, x.Requires = Label(x.ID), excerpt(x.Title), labelled(x.Requires)
+	}
+	return &d
+}

@@ -1,0 +1,56 @@
+package lesson
+
+import (
+	"bytes"
+	"maps"
+	"time"
+
+	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
+)
+
+// keepPassed stores the files that have just passed, so that a student can experiment afterwards.
+// Files that would make the progress too large to read again are not stored.
+func (s *State) keepPassed(l *exercises.Lesson, files map[string][]byte) {
+	earlier := s.PassedFiles
+	s.PassedFiles = maps.Clone(files)
+	maps.DeleteFunc(s.PassedFiles, func(name string, content []byte) bool {
+		return name != l.Edit && name != exercises.AnswersFile && bytes.Equal(content, l.Files[name])
+	})
+	if len(s.encode()) > maxState/2 {
+		s.PassedFiles = earlier
+	}
+}
+
+// orPassed returns the better of two summaries: that of the present files, and that of the files
+// which once passed. These are played again, since a student can edit her progress.
+func (k *marker) orPassed(present Summary, p *piece, b *budget) Summary {
+	if present.Passed || present.technical || p.folder == nil || p.folder.State.PassedAt == nil {
+		return present
+	}
+	if isPuzzle(present.Lesson) { // its address is already the one that has solved it, if any has
+		present.PassedAt = nil
+		return present
+	}
+	f := p.folder
+	day := f.State.PassedAt.Format(time.DateOnly)
+	if len(f.State.PassedFiles) > 0 {
+		files := maps.Clone(f.Lesson.Files)
+		for name := range files {
+			if content, kept := f.State.PassedFiles[name]; kept {
+				files[name] = content
+			}
+		}
+		g, err := k.play(p, files, b, false) // the student's folder has the later files
+		if passed := Summarize(f, g, err); passed.beats(&present) {
+			if present.Texts != nil && present.Error == "" { // she may have written these after the pass
+				passed.Texts = present.Texts
+			}
+			passed.Notes = append(passed.Notes, "graded on the most recent passing version")
+			return passed
+		}
+	}
+	if present.Version != OtherTask { // otherwise the pass was one of another task
+		present.Notes = append(present.Notes, "the saved progress shows that the work passed on "+day)
+	}
+	return present
+}

@@ -1,0 +1,153 @@
+package lesson
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
+	"github.com/parley-sim/parley/cmd/internal/teaching/progress"
+	"github.com/parley-sim/parley/cmd/internal/teaching/stage"
+	"github.com/parley-sim/parley/node/support/text"
+)
+
+// A puzzle of the stage is an exercise whose edited text is an address.
+
+const (
+	addressFile   = "address.txt"
+	beforePuzzles = 100 // puzzle 1 is exercise 101
+	longestShown  = 200 // characters of an address in the remarks
+)
+
+func isPuzzle(number int) bool { return number > beforePuzzles }
+
+// labelOf writes the number of an exercise or a puzzle: 3, P3.
+func labelOf(number int) string {
+	if isPuzzle(number) {
+		return fmt.Sprint("P", number-beforePuzzles)
+	}
+	return fmt.Sprint(number)
+}
+
+// FindPuzzle returns the puzzle for a word such as P3, 103 or p-split, or nil. It can be graded, but not started.
+func FindPuzzle(word string) *exercises.Lesson {
+	for _, p := range stage.Puzzles() {
+		number := beforePuzzles + p.Number
+		if word == p.ID || word == fmt.Sprint(number) || strings.EqualFold(word, labelOf(number)) {
+			return asExercise(p)
+		}
+	}
+	return nil
+}
+
+func asExercise(p *stage.Puzzle) *exercises.Lesson {
+	q := exercises.Question{ID: progress.QuestionID, Ask: p.Ask, Answer: p.Answer, Points: 1}
+	q.Feedback = map[string]string{}
+	for _, o := range p.Options {
+		q.Options = append(q.Options, exercises.Option{Is: o.Is, Says: o.Says})
+		q.Feedback[o.Is] = o.Why
+	}
+	q.Why = q.Feedback[p.Answer]
+	return &exercises.Lesson{Number: beforePuzzles + p.Number, ID: p.ID, Title: p.Title, Edit: addressFile,
+		Files:     map[string][]byte{addressFile: []byte(p.ID), exercises.AnswersFile: nil},
+		Questions: []exercises.Question{q},
+		Checks:    []exercises.Check{{ID: "goal", Text: "The goal is reached", Points: 1}}}
+}
+
+// gradePuzzle replays an address. The goal alone passes, and then a right first answer adds its point.
+func gradePuzzle(p *stage.Puzzle, l *exercises.Lesson, files map[string][]byte, o Options) (*Grade, error) {
+	address := strings.TrimSpace(string(files[addressFile]))
+	verdict, err := p.Judge(address)
+	if errors.Is(err, stage.ErrFailed) {
+		return nil, err
+	} else if err != nil {
+		return nil, &InputError{err}
+	}
+	g := &Grade{Lesson: l, Passed: verdict.Solved, Of: l.Points(), address: address, submission: &submission{}}
+	c := l.Checks[0]
+	goal := Result{ID: c.ID, Kind: Check, Text: c.Text, Held: verdict.Solved, Of: c.Points, Runs: 1}
+	if !verdict.Solved {
+		goal.Feedback = unmetIn(verdict)
+		g.Results = []Result{goal}
+		return g, nil
+	}
+	goal.Points = c.Points
+	g.Results = []Result{goal}
+	answers, _ := readAnswers(l, exercises.AnswersFile, files[exercises.AnswersFile]) // no answer can cost the pass
+	if first := cmp.Or(o.First[progress.QuestionID], answers[progress.QuestionID]); first != "" {
+		g.Results = append(g.Results, GradePredictions(l, map[string]string{progress.QuestionID: first}, nil)...)
+	}
+	for _, r := range g.Results {
+		g.Points += r.Points
+	}
+	return g, nil
+}
+
+func unmetIn(verdict *stage.Verdict) string {
+	var unmet []string
+	for _, t := range verdict.Ticks {
+		if !t.Held {
+			unmet = append(unmet, "“"+t.Text+"”")
+		}
+	}
+	return "fails " + text.Join(unmet, "and")
+}
+
+// hasOpenQuestion reports whether a puzzle is solved, and its question not answered.
+func (g *Summary) hasOpenQuestion() bool {
+	isAnswer := func(r Result) bool { return r.Kind == Question }
+	return isPuzzle(g.Lesson) && g.Passed && !slices.ContainsFunc(g.Results, isAnswer)
+}
+
+// whyUnsolved is whyNot for a puzzle that was graded.
+func (g *Summary) whyUnsolved() string {
+	switch {
+	case g.Passed || len(g.Results) == 0:
+		return ""
+	case len(g.Address) > longestShown:
+		return g.Results[0].Feedback + " (the replay link is too long to show; see the CSV)"
+	}
+	return g.Results[0].Feedback + " at #stage=" + g.Address
+}
+
+// puzzleFilesIn returns the files of puzzles in the folder of an exercise, where a program can have other JSON.
+// One that cannot be read is known by the name that the page gave it.
+func puzzleFilesIn(dir string, list []os.DirEntry) (found []string) {
+	for _, e := range list {
+		name, file := originalName(e.Name()), filepath.Join(dir, e.Name())
+		if filepath.Ext(name) != ".json" || name == StateFile || isLitter(name) {
+			continue
+		}
+		works, _ := OpenAll(file)
+		hasPuzzle := slices.ContainsFunc(works, func(f *Folder) bool { return isPuzzle(f.Lesson.Number) })
+		if hasPuzzle || strings.HasSuffix(name, "puzzles.json") {
+			found = append(found, file)
+		}
+	}
+	return found
+}
+
+// joinPuzzles puts a student's puzzles into the row of her folder: Ana Li's file in class/ana, or Ana's beside it.
+func joinPuzzles(all []Summary) {
+	key := func(path string) string { return strings.ToLower(filepath.Clean(withoutZips(path))) }
+	owners := map[string]string{}
+	for _, g := range all {
+		for dir := key(g.Folder); dir != filepath.Dir(dir) && !isPuzzle(g.Lesson); dir = filepath.Dir(dir) {
+			if strings.EqualFold(filepath.Base(dir), g.Student) {
+				owners[dir] = g.Student
+			}
+		}
+	}
+	for i, g := range all {
+		dir := filepath.Dir(key(g.Folder))
+		owner := cmp.Or(owners[key(filepath.Join(dir, g.Student))], owners[dir], owners[filepath.Dir(dir)])
+		namesAgree := couldBe(owner, g.Student) || couldBe(g.Student, owner)
+		if isPuzzle(g.Lesson) && owner != "" && namesAgree {
+			all[i].Student = owner
+		}
+	}
+}

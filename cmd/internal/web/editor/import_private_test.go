@@ -1,0 +1,186 @@
+package editor_test
+
+import (
+	"encoding/csv"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/cmd/internal/web/editor"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/simtest/depth"
+)
+
+func oneOf(r *rand.Rand, all ...string) string { return all[r.IntN(len(all))] }
+
+// randomPrivateLabel returns a label that calls a plan private, with its brackets or its dash.
+func randomPrivateLabel(r *rand.Rand) string {
+	word := oneOf(r, "private", "confidential", "internal", "not proposed", "not yet proposed", "internal use")
+	label := fmt.Sprintf(oneOf(r, "%s", "%s", "%s draft", "draft %s", "%s, draft", "Draft, %s"), word)
+	label = oneOf(r, label, strings.ToUpper(label))
+	if word != "internal" && r.IntN(2) == 0 {
+		label = fmt.Sprintf(oneOf(r, "strictly %s", "still %s", "%s, do not share", "v2: %s", "%s for now", "%s only"), label)
+		return fmt.Sprintf(oneOf(r, " (%s)", " [%s]", "（%s）", " - %s", " – %s", "—%s"), label)
+	}
+	return fmt.Sprintf(oneOf(r, " (%s)", "(%s)", " [%s]", " { %s }", " <%s>", "（%s）", "【%s】", " - %s", " – %s", "—%s", "-%s"), label)
+}
+
+// sheetWithPlan returns a sheet in which only the plan with some heading has the value "Drones only".
+func sheetWithPlan(layout, heading string) string {
+	rows := map[string][][]string{
+		"values": {{"Term", "Value", "Offer (by South)", heading, "North", "South"},
+			{"Monitors", "The UN", "x", "", "refuses", ""}, {"", "Drones only", "", "x", "", ""}},
+		"issues":  {{"Issue", "North", "South", "Offer (by South)", heading}, {"Monitors", "Locals", "The UN", "The UN", "Drones only"}},
+		"parties": {{"Party", "Monitors"}, {"North", "Locals"}, {"South", "The UN"}, {"Offer (by South)", "The UN"}, {heading, "Drones only"}},
+		"long": {{"Party", "Issue", "Position"}, {"North", "Monitors", "Locals"}, {"South", "Monitors", "The UN"},
+			{"Offer (by South)", "Monitors", "The UN"}, {heading, "Monitors", "Drones only"}},
+	}
+	var b strings.Builder
+	_ = csv.NewWriter(&b).WriteAll(rows[layout]) // a Builder cannot fail
+	return b.String()
+}
+
+func mustImport(t *testing.T, sheet, into string) *editor.Imported {
+	t.Helper()
+	x, err := editor.ImportFile(t.Context(), "s.csv", []byte(sheet), editor.ImportOptions{Name: "sheet", Into: into})
+	if err != nil {
+		t.Fatalf("%v\n%s", err, sheet)
+	}
+	return x
+}
+
+// showsPlan reports whether a party's copy has the plan of [sheetWithPlan].
+func showsPlan(t *testing.T, text, reader string) bool {
+	t.Helper()
+	content := export(t, text, "md", reader).Content
+	return strings.Contains(content, "Drones only") || strings.Contains(content, "Second try")
+}
+
+func TestPrivateLabelKeepsAPlanPrivate(t *testing.T) {
+	for _, seed := range depth.Seeds(uint64(200)) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 0))
+			layout, title, label := oneOf(r, "values", "issues", "parties", "long"), oneOf(r, "Second try", "Plan B"), randomPrivateLabel(r)
+			author := oneOf(r, "", "", " (by North)", " (by the mediator)", " (assumed for North)")
+			sheet := sheetWithPlan(layout, title+oneOf(r, label+author, author+label))
+			into := ""
+			if earlier := oneOf(r, "", "", " (by North)", " (by the mediator)", " (assumed for North)"); earlier != "" {
+				into = mustImport(t, sheetWithPlan(layout, title+earlier), "").Text
+			}
+			x := mustImport(t, sheet, into)
+			if showsPlan(t, x.Text, "north") || showsPlan(t, x.Text, "south") {
+				t.Errorf("a party sees the plan of\n%s\n%s", sheet, x.Text)
+			}
+			if !strings.Contains(strings.Join(x.Notes, "\n"), "“"+title+"” is kept private") {
+				t.Errorf("the import does not say that the plan is private: %q\n%s", x.Notes, sheet)
+			}
+			if again := mustImport(t, sheet, x.Text).Text; again != x.Text {
+				t.Errorf("a second import changes %q\n%s", linesOnlyIn(again, x.Text), sheet)
+			}
+		})
+	}
+}
+
+func TestPrivatePhraseInTitleCountsWithoutAProposer(t *testing.T) {
+	for _, seed := range depth.Seeds(uint64(40)) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 0))
+			phrase := oneOf(r, "Private", "CONFIDENTIAL", "For internal use", "not proposed", "Not yet proposed")
+			title := fmt.Sprintf(oneOf(r, "%s draft", "%s: Plan B", "%s - Plan B", "Plan B, %s", "Plan B %s", "Our %s plan"), phrase)
+			layout := oneOf(r, "values", "issues", "parties", "long")
+			proposed := mustImport(t, sheetWithPlan(layout, title+oneOf(r, " (by North)", " (by the mediator)")), "").Text
+			if !showsPlan(t, proposed, "south") {
+				t.Errorf("South does not see the proposed plan in\n%s", proposed)
+			}
+			x := mustImport(t, sheetWithPlan(layout, title), oneOf(r, "", proposed))
+			if showsPlan(t, x.Text, "south") || !strings.Contains(fmt.Sprint(x.Notes), "is kept private") {
+				t.Errorf("%s is not kept private: %q\n%s", title, x.Notes, x.Text)
+			}
+			for _, text := range []string{proposed, x.Text} {
+				sheet := export(t, text, "csv", "").Content
+				if got := mustImport(t, sheet, text).Text; got != text {
+					t.Errorf("the scenario changes by %q\n%s", linesOnlyIn(got, text), sheet)
+				}
+			}
+		})
+	}
+}
+
+func TestWhichHeadingsArePrivate(t *testing.T) {
+	for heading, isPrivate := range map[string]bool{
+		"Second try (private)":            true,
+		"(private)":                       true,
+		"[Confidential] Plan B":           true,
+		"Plan B (internal) v2":            true,
+		"Plan B (by North, private)":      true,
+		"Plan B (private; by North)":      true,
+		"Plan B (draft - not proposed)":   true,
+		"Offer (private)":                 true,
+		"Plan B (internal borders)":       false,
+		"Plan B - private sector":         true,
+		"Plan B (by North, very private)": true,
+		"Plan B (by North in private)":    true,
+		"B (private (v2)) (by North)":     true,
+		"B (by North) private (v2)":       true,
+		"Private B (assumed for South)":   true,
+		"private_draft":                   true,
+		"Confidential":                    true,
+		"Plan B (by the private sector)":  false,
+		"Re-let private land (by North)":  false,
+		"Confidentiality plan":            false,
+		"Internal borders":                false,
+		"Plan B - non-confidential":       false,
+		"Plan B (draft)":                  false,
+		"Plan B (public-private)":         false,
+		"“Plan B (internal)” (by North)":  false,
+	} {
+		if text := mustImport(t, sheetWithPlan("values", heading), "").Text; showsPlan(t, text, "south") == isPrivate {
+			t.Errorf("%s: want private %v, got\n%s", heading, isPrivate, text)
+		}
+	}
+}
+
+// TestPrivateLabelInTitle checks both ways to read a title that ends in a label. An exported heading keeps the plan
+// as it is. The bare heading makes it private, which repairs a scenario that an earlier release imported.
+func TestPrivateLabelInTitle(t *testing.T) {
+	for _, seed := range depth.Seeds(uint64(100)) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			r := rand.New(rand.NewPCG(seed, 0))
+			title := "Plan B" + randomPrivateLabel(r)
+			author := oneOf(r, "", " (by North)", " (assumed for North)", " (working text)")
+			text := mustImport(t, sheetWithPlan("values", "Plan B"+author), "").Text
+			text = strings.Replace(text, "title: Plan B", "title: "+scenarios.WriteText(title), 1)
+			sheet := export(t, text, "csv", "").Content
+			if got := mustImport(t, sheet, text).Text; got != text {
+				t.Errorf("the scenario changes by %q\n%s", linesOnlyIn(got, text), sheet)
+			}
+			if got := export(t, mustImport(t, sheet, "").Text, "csv", "").Content; got != sheet {
+				t.Errorf("the sheet changes from\n%s\nto\n%s", sheet, got)
+			}
+			if got := mustImport(t, sheetWithPlan("values", title+author), text).Text; showsPlan(t, got, "south") {
+				t.Errorf("South sees %s in\n%s", title, got)
+			}
+		})
+	}
+}
+
+func TestPrivateLabelElsewhere(t *testing.T) {
+	for sheet, want := range map[string]string{
+		"Term,Value,Draft,North (confidential)\nZone,Wide,x,20\n,Narrow,,5\n":                        "D, “North (confidential)”: a party",
+		"Party,Zone\nPrivate sector,Wide\nSouth,Narrow\n":                                            "A2, “Private sector”: a party",
+		"Party,Zone\nFirms (private sector),Wide\nSouth,Narrow\n":                                    "A2, “Firms (private sector)”: a party",
+		"Party,Zone\nFrance (very confidential),Wide\nSouth,Narrow\n":                                "A2, “France (very confidential)”: a party",
+		"Term,Value,Private drafts,,Parties,\n,,A,B,North,South\nZone,Wide,x,,needs,\n,Low,,x,,\n":   "D, “B”: a private draft",
+		"Party,Zone\nFrance (confidential),Wide\nSouth,Narrow\n":                                     "A2, “France (confidential)”: a party",
+		"Issue,North (by North) (private),South\nZone,Wide,Narrow\n":                                 "B, “North (by North) (private)”: a party, and its assumed",
+		"Issue,North,South,Assessment (internal)\nZone,Wide,Narrow,Hard\n":                           "D, “Assessment (internal)”: not read",
+		"Term,Value,Drafts (private),,Parties,\n,,A,B,North,South\nZone,Wide,x,,needs,\n,Low,,x,,\n": "D, “B”: a private draft",
+	} {
+		got := mustImport(t, sheet, "").Columns
+		if !slices.ContainsFunc(got, func(column string) bool { return strings.HasPrefix(column, want) }) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

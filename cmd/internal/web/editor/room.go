@@ -1,0 +1,120 @@
+package editor
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/explain/faultfile"
+	"github.com/parley-sim/parley/sim/report/wording"
+)
+
+// makeRoom moves the horizon and widens a term's declaration, if a gesture goes beyond them. It says what it has done.
+func (q *question) makeRoom(g *faultfile.Gesture) (note string, err error) {
+	at := q.timeOf(g)
+	if q.lesson != nil {
+		return "", nil
+	}
+	f := q.file()
+	if at > q.s.Longest() && !q.s.RunsOn {
+		days := at/terms.Day + 1
+		f.set(fmt.Sprintf("%dd", days), "horizon")
+		note = fmt.Sprintf("The run was extended to %d days. ", days)
+	}
+	if g.Term != "" && g.Value != "" && f.has("terms") && declare(q.s, f, g) {
+		note += "The term was updated to allow this value."
+	}
+	if note == "" {
+		return "", nil
+	}
+	if _, err := f.parse(); err != nil {
+		return "", err
+	}
+	q.Text = f.text
+	q.read(q.readings)
+	return strings.TrimSpace(note), nil
+}
+
+// timeOf returns the latest time that a gesture names. One that is typed as the axis shows it gets the words of a script.
+func (q *question) timeOf(g *faultfile.Gesture) terms.Duration {
+	if g.Do == faultfile.Remove || g.Do == faultfile.Turn {
+		return 0
+	}
+	if g.Typed == "" || g.Do != faultfile.Add && g.Do != faultfile.TypeAt {
+		return g.At + g.For
+	}
+	at, err := wording.WordsIn(q.s).ReadTime(g.Typed)
+	if err != nil || at < q.s.Start { // the parser reads a range, and explains a mistake
+		return 0
+	}
+	_, notLength := scenarios.ReadLength(g.Typed)
+	if _, notDate := scenarios.ReadInstant(g.Typed); notLength != nil && notDate != nil {
+		g.Typed = q.s.WriteTime(at.Sub(q.s.Start))
+	}
+	length, _ := scenarios.ReadDuration(g.TypedFor)
+	return at.Sub(q.s.Start) + length
+}
+
+// declare lets a file that declares its terms have the term and the value of a gesture. It reports whether that was needed.
+func declare(s *model.Scenario, f *sourceFile, g *faultfile.Gesture) bool {
+	t, value := s.Charter.Term(g.Term), scenarios.WriteText(g.Value)
+	if t == nil {
+		other := "none" // a choice has two values or more
+		if strings.EqualFold(g.Value, other) {
+			other = "some"
+		}
+		title := scenarios.WriteText(g.Term)
+		g.Term = idsOf(s).New(g.Term, "article")
+		f.set("{title: "+title+", choice: ["+value+", "+other+"]}", "terms", g.Term)
+		return true
+	}
+	if _, err := readValue(s, t.ID, value); err == nil {
+		return false
+	}
+	kind := string(t.Kind)
+	values, _ := f.places().Written("terms", t.ID, kind)
+	n, notNumber := scenarios.ReadNumber(g.Value, cmp.Or(t.Unit, t.ID))
+	switch {
+	case t.Kind == terms.KindQuantity && notNumber == nil:
+		f.set(scenarios.WriteNumber(min(t.Min, n))+".."+scenarios.WriteNumber(max(t.Max, n)), "terms", t.ID, kind)
+	case t.Kind == terms.KindChoice && strings.HasPrefix(values.YAML, "{"):
+		f.set(value, "terms", t.ID, kind, value)
+	case len(t.Options)+len(t.Durations) > 0:
+		f.set(value, "terms", t.ID, kind, strconv.Itoa(len(t.Options)+len(t.Durations)))
+	default:
+		return false
+	}
+	return true
+}
+
+// givePlan gives a proposal a plan that no other step proposes. If it has to add one to the file, it says so.
+func (q *question) givePlan(g *faultfile.Gesture) (note string, err error) {
+	setsVerb := g.Do == faultfile.Add || g.Do == faultfile.Turn
+	if !setsVerb || g.Verb != string(terms.VerbPropose) || q.lesson != nil {
+		return "", nil
+	}
+	steps := q.steps()
+	if g.Do == faultfile.Turn && g.Step >= 0 && g.Step < len(q.s.Script) {
+		g.Plan = cmp.Or(g.Plan, handleOf(steps, g.Step).Plan)
+	}
+	selected := q.s.Plan(g.Plan)
+	if g.Plan = steps.PlanToPropose(*g); g.Plan != "" || selected == nil {
+		return "", nil
+	}
+	f := q.file()
+	id, title := nextPlan(q.s, "Plan")
+	f.set(steps.CopyOf(selected, title), "plans", id)
+	if _, err := f.parse(); err != nil {
+		return "", err
+	}
+	g.Plan, q.Text = id, f.text
+	q.read(q.readings)
+	if !steps.LendsTerms(selected) || len(selected.Draft.Terms) == 0 {
+		return title + " was created with no terms.", nil
+	}
+	return fmt.Sprintf("%s was created with the terms of “%s”.", title, wording.WordsIn(q.s).Title(selected.ID)), nil
+}

@@ -1,0 +1,243 @@
+// Puzzles: the student is the network, and the clocks. The engine judges each click, and this page shows the
+// verdict that comes with each frame. Its links are addresses of the stage, so the browser's Back works.
+
+import { h, patch, put, setText } from "../../../shared/dom.js";
+import { StageCard } from "../stage/card.js";
+import { keepingFocus, sentenceOf } from "../stage/parts.js";
+import { Game } from "./game.js";
+import { Goal } from "./goal.js";
+import { PuzzleList } from "./list.js";
+import { Messages } from "./messages.js";
+import { Nodes } from "./nodes.js";
+import { Progress } from "./progress.js";
+import { Question } from "./question.js";
+import { Steps } from "./steps.js";
+
+export const LIST = "#stage=puzzles";
+
+const isList = (/** @type {string} */ address) => /^puzzles\.*$/.test(address);
+
+/** @param {string} address */
+export function isOfPuzzles(address) {
+  return isList(address) || address.startsWith("p-");
+}
+
+export class Puzzles {
+  /**
+   * @param {(question: object) => Promise<import("../stage/stage.js").Answer>} ask
+   * @param {import("./types.js").Merge} merge
+   * @param {import("../stage/address.js").AddressBar} addressBar
+   * @param {HTMLElement} brand
+   */
+  constructor(ask, merge, addressBar, brand) {
+    this.ask = ask;
+    this.addressBar = addressBar;
+    /** @type {import("./types.js").Puzzle[]} */
+    this.all = [];
+    /** @type {Game | undefined} */
+    this.game = undefined; // none on the list
+    this.stage = ""; // the id of the nodes in the engine
+    this.chosen = 0;
+    this.hint = 0; // the one that is shown
+    this.isAsking = true; // once it is solved, the question stands in place of the messages
+    this.error = "";
+    this.visits = 0; // addresses that wait to be opened; the present one must not overwrite them
+    this.turns = Promise.resolve();
+
+    const press = (/** @type {object} */ click) => this.play((game) => game.send(click));
+    const open = (/** @type {number} */ id) => this.openCard("message", id);
+    this.progress = new Progress(merge, (isNews) => (isNews || !this.game && !this.visits) && this.show());
+    this.list = new PuzzleList(this.progress);
+    this.goal = new Goal({ hint: (n) => this.showHint(n), ask: (is) => this.showQuestion(is),
+      leaveDeadEnd: () => this.play((game) => game.leaveDeadEnd()) });
+    const refuse = (/** @type {string} */ why) => this.play((game) => (game.note = why));
+    this.nodes = new Nodes({ press, refuse, choose: (chosen) => this.choose(chosen),
+      open: () => this.openCard(this.card.shows === "node" ? "" : "node") });
+    this.card = new StageCard(press, open, () => this.openCard(""));
+    this.messages = new Messages({ press, open, point: (flight) => this.nodes.network?.trace(flight) });
+    this.question = new Question((answer) => this.progress.add({ puzzle: this.game.puzzle.id, answer }));
+    this.steps = new Steps((action) => this.play(action));
+
+    this.heading = h("h1", {}, "Raft puzzles");
+    this.links = h("nav", { "aria-label": "Puzzles" });
+    this.alert = h("p.puzzle-alert", { role: "alert" });
+    this.board = h("main.puzzle-board", {},
+      this.goal.el, this.nodes.el, this.nodes.logs, this.card.el, this.messages.el, this.question.el);
+    this.body = h("div.puzzle-body", {}, h("main", {}, "Starting nodes …"));
+    this.el = h("div.stage.puzzles", {},
+      h("header.bar", {}, brand, this.heading, h("span.gap"), this.links), this.alert, this.body);
+  }
+
+  /**
+   * inTurn does something after all earlier clicks, and shows the result or the error.
+   * @param {() => Promise<void>} action
+   */
+  inTurn(action) {
+    this.turns = this.turns.then(action).then(() => "", sentenceOf).then((error) => {
+      this.error = error;
+      this.show();
+    });
+  }
+
+  /**
+   * visit opens an address. One that does not open leads to the list.
+   * @param {string} address
+   */
+  visit(address) {
+    this.visits++;
+    this.inTurn(async () => {
+      const before = this.game;
+      this.stage = before?.stage ?? this.stage;
+      await this.progress.sync();
+      this.visits--;
+      if (!this.all.length) {
+        const { puzzles, switches } = await this.ask({ do: "puzzles" });
+        this.all = puzzles;
+        this.nodes.rule.switches = switches;
+      }
+      this.game = undefined;
+      if (isList(address)) return;
+      const [scene] = address.split(".");
+      const puzzle = this.all.find((p) => p.id === scene || p.solution.startsWith(`${scene}.`));
+      if (!puzzle) throw new Error(`unknown puzzle “${scene.slice(0, 40)}”. Choose one from the list`);
+      this.game = new Game(this.ask, puzzle, await this.ask({ do: "open", address, stage: this.stage }));
+      if (puzzle !== before?.puzzle) this.chosen = this.hint = 0;
+      this.isAsking = true;
+      this.card.open("");
+      await this.keep();
+      this.show();
+      this.el.scrollTop = 0;
+      this.home.focus({ preventScroll: true });
+    });
+  }
+
+  /** @param {(game: Game) => unknown} action */
+  play(action) {
+    this.inTurn(async () => {
+      const { game } = this;
+      if (!game) return;
+      const wasSolved = game.frame.goal.solved;
+      game.note = "";
+      await action(game);
+      const isAnswered = Boolean(this.progress.of(game.puzzle).answer);
+      this.isAsking = !wasSolved || this.isAsking && !isAnswered;
+      this.card.open(""); // it covers the logs, which show what a click does
+      if (this.el.isConnected && !this.visits) this.addressBar.write(game.address(), game.hasDropped);
+      game.hasDropped = false;
+      await this.keep();
+      if (game.frame.goal.solved && !wasSolved) this.goal.el.scrollIntoView({ block: "nearest" });
+    });
+  }
+
+  /** keep stores a solved puzzle before the page calls it solved. */
+  async keep() {
+    const { game, progress } = this;
+    const { puzzle, solved, solutionUsed } = progress.of(game.puzzle);
+    const solving = game.frames.findIndex((f) => f.goal.solved);
+    if (game.isSolution && !solutionUsed) await progress.add({ puzzle, solutionUsed: true });
+    if (game.isSolution || solved) return;
+    if (solving >= 0) await progress.add({ puzzle, address: game.address(solving) });
+    else if (game.clicks) progress.addSoon({ puzzle, address: game.address() });
+  }
+
+  /** @param {KeyboardEvent} e */
+  key(e) {
+    if (!this.game || e.target instanceof HTMLInputElement) return;
+    if (e.key === "Escape") this.openCard("");
+    if (e.key === "ArrowRight") this.play((game) => game.next());
+    if (e.key === "ArrowLeft") this.play((game) => game.back());
+  }
+
+  /**
+   * choose chooses a node, or cuts or heals a link.
+   * @param {number[]} chosen
+   */
+  choose([capital, other]) {
+    if (other === undefined) {
+      this.chosen = capital;
+      this.show();
+      return;
+    }
+    this.play((game) => {
+      const isCut = game.frame.cut?.some(([a, b]) => a === capital && b === other);
+      return game.send({ do: isCut ? "heal" : "cut", capital, other });
+    });
+  }
+
+  /**
+   * @param {"node" | "message" | ""} what
+   * @param {number} [id] of the message
+   */
+  openCard(what, id) {
+    this.card.open(what, id);
+    this.show();
+    if (what) this.card.el.focus();
+  }
+
+  /** @param {number} hints */
+  showHint(hints) {
+    this.hint = hints;
+    this.progress.add({ puzzle: this.game.puzzle.id, hints });
+    this.show();
+  }
+
+  /** @param {boolean} is */
+  showQuestion(is) {
+    this.isAsking = is;
+    this.show();
+  }
+
+  /** home gets the focus when its element has gone. */
+  get home() {
+    if (!this.game) return this.list.el;
+    if (!this.question.el.hidden) return this.question.el;
+    return this.steps.next.disabled ? this.steps.back : this.steps.next;
+  }
+
+  show() {
+    if (!this.el.isConnected) return;
+    const { game, progress: { problem } } = this;
+    const title = game ? `Puzzle ${game.puzzle.number}: ${game.puzzle.title}` : "Raft puzzles";
+    const parts = game ? [this.board, this.steps.el] : [this.list.el];
+    document.title = `${title} · Parley`;
+    setText(this.heading, title);
+    setText(this.alert, this.error || problem && `Your progress is not being saved: ${problem}.`);
+    keepingFocus(this.el, () => {
+      if (!parts[0].isConnected) put(this.body, parts);
+      patch(this.links, game ? this.linksFrom(game.puzzle) : [h("a.btn", { href: "#stage=free" }, "Free play")]);
+      if (game) this.showGame(game);
+      else this.list.show(this.all);
+    }, () => this.home);
+  }
+
+  /** @param {import("./types.js").Puzzle} present */
+  linksFrom(present) {
+    const dots = this.all.map((puzzle) => {
+      const { solved } = this.progress.of(puzzle);
+      const title = `${puzzle.number}: ${puzzle.title}${solved ? ", solved" : ""}`;
+      const href = puzzle === present && !solved ? `#stage=${this.game.address()}` : this.progress.linkTo(puzzle);
+      const props = { href, title, "aria-label": title, "aria-current": puzzle === present && "step" };
+      return h(solved ? "a.puzzle-dot.done" : "a.puzzle-dot", props, String(puzzle.number));
+    });
+    const again = h("a.btn", { href: `#stage=${present.id}` }, "Start again");
+    return [...dots, h("a.btn", { href: LIST }, "All puzzles"), again];
+  }
+
+  /** @param {Game} game */
+  showGame(game) {
+    const { puzzle, frame, frames, at, isSolution } = game;
+    const { answer = "" } = this.progress.of(puzzle);
+    const isAsking = !isSolution && Boolean(frame.goal.solved && (frame.goal.end || this.isAsking));
+    const next = this.all[this.all.indexOf(puzzle) + 1];
+    const onward = { words: next ? "Next puzzle" : "All puzzles", href: next ? this.progress.linkTo(next) : LIST };
+    this.goal.show({ puzzle, verdict: frame.goal, isSolution, isAsking, isAnswered: !!answer, hint: this.hint, onward });
+    this.nodes.show(game, this.chosen);
+    this.nodes.logs.hidden = Boolean(this.card.shows);
+    this.card.show({ frames, at, whole: frame, chosen: this.chosen, isLocked: !game.allows("drop") });
+    this.messages.el.hidden = isAsking;
+    this.question.el.hidden = !isAsking;
+    this.messages.show(game);
+    this.question.show(puzzle, answer);
+    this.steps.show(game);
+  }
+}

@@ -1,0 +1,70 @@
+package live
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"sync"
+
+	"github.com/parley-sim/parley/cmd/internal/teaching/stage"
+)
+
+// maxPress is the size in bytes of the largest click that is read. It comes with its address.
+const maxPress = 64 << 10
+
+// Stage starts a server for the stage: Raft nodes that a lecturer moves one click at a time. The
+// parameter "page" writes the page. Each page that is open has nodes of its own.
+func Stage(ctx context.Context, page func(io.Writer) error) (*Server, error) {
+	return StageWithProgress(ctx, page, "")
+}
+
+// StageWithProgress is like [Stage], and keeps the progress in the puzzles in a file, which need not exist yet.
+func StageWithProgress(ctx context.Context, page func(io.Writer) error, file string) (*Server, error) {
+	return start(ctx, func(ctx context.Context, work *sync.WaitGroup) (http.Handler, error) {
+		house := &stage.House{}
+		work.Go(func() {
+			<-ctx.Done()
+			house.Close()
+		})
+		mux := http.NewServeMux()
+		mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, _ *http.Request) {
+			w.Header().Set("Content-Type", "text/html; charset=utf-8")
+			_ = page(w) // an error means that the browser has closed the connection
+		})
+		mux.Handle("POST /press", answering(maxPress, house.Ask))
+		mux.Handle("POST /progress", answering(maxProgress, (&progressFile{path: file, house: house}).merge))
+		return mux, nil
+	})
+}
+
+// CheckScene returns an error unless the stage's page opens with "#stage=" and this word after its address.
+func CheckScene(scene string) error {
+	const puzzleList = "puzzles"
+	if scene == puzzleList || stage.HasScene(scene) {
+		return nil
+	}
+	var menu []string
+	for _, s := range stage.Scenes() {
+		menu = append(menu, s.ID)
+	}
+	return fmt.Errorf("unknown scene %.40q (available: %s, %s)", scene, strings.Join(menu, ", "), puzzleList)
+}
+
+// answering serves a function whose questions have at most limit bytes.
+func answering[Answer any](limit int64, ask func([]byte) (Answer, error)) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		var answer any
+		data, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))
+		if err == nil {
+			answer, err = ask(data)
+		}
+		if err != nil {
+			answer = line{Error: err.Error()}
+		}
+		w.Header().Set("Content-Type", "application/json")
+		_ = json.NewEncoder(w).Encode(answer)
+	}
+}

@@ -1,0 +1,109 @@
+package feasible
+
+import (
+	"fmt"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/model"
+)
+
+// Draft is a text from which a search starts.
+type Draft struct {
+	Plan, Procedure string
+	Text            []terms.Setting
+
+	By      string // who tabled it as its own paper; can be ""
+	Signed  bool   // the said moves alone adopt it
+	Working bool   // it is no tabled paper
+	Adopted bool   // a run has adopted this text, so it can pass, whatever the limits say
+
+	Unwritten bool // nobody wrote it, so no text is nearer to it than another
+}
+
+// DraftsOf returns the plans as the file has them, before any amendment.
+func DraftsOf(s *model.Scenario) (all []Draft) {
+	by := map[string]string{}
+	for _, step := range s.Script {
+		if m := step.Move; m != nil && m.Verb == terms.VerbPropose && !m.NoConsent && len(step.By) > 0 {
+			by[m.Plan] = step.By[0]
+		}
+	}
+	for _, p := range s.Plans {
+		all = append(all, Draft{Plan: p.ID, Procedure: p.Draft.Procedure, Text: p.Draft.Terms, By: by[p.ID], Working: p.Working})
+	}
+	return all
+}
+
+// Find answers for rival drafts together, of which nothing was said. A text can be made of any of them.
+func Find(s *model.Scenario, drafts ...Draft) *Prospect {
+	return NewFinder(s, nil, drafts...).Find(drafts...)
+}
+
+// Finder answers for several drafts of a scenario, one after the other.
+type Finder struct {
+	model  *problem
+	known  *Knowledge
+	sorted *model.Scenario // without the objections, so it shows who has no policy
+}
+
+// NewFinder returns a finder for some drafts. Each said objection to them is a red line; said can be nil.
+func NewFinder(s *model.Scenario, said *Said, drafts ...Draft) *Finder {
+	f := &Finder{known: Know(s, said, drafts...)}
+	f.known.rank = ranksOf(f.known.said.withObjections(s, drafts, false))
+	f.sorted = forSearch(s, f.known.rank)
+	var texts [][]terms.Setting
+	for _, d := range sortedDrafts(drafts) {
+		texts = append(texts, d.Text)
+	}
+	f.known.s = f.known.said.withObjections(f.sorted, drafts, false)
+	f.model = newModel(f.known.s, f.known.sortedLimits(withWalkAways(f.known.s)), texts...)
+	return f
+}
+
+// vote returns the vote on a draft. A party of the script that has consented to one version and
+// objected to another answers by its objections.
+func (f *Finder) vote(d Draft) *Vote {
+	s := f.sorted
+	v := NewVote(s, d.Plan, s.Charter.Procedure(d.Procedure))
+	return v.With(func(party int) bool {
+		return v.scripted[party] && v.usual[party] == terms.Consent && f.known.s.Parties[party].Policy != nil
+	})
+}
+
+// Find is like the function [Find], for some of the finder's drafts.
+func (f *Finder) Find(drafts ...Draft) *Prospect {
+	p := prospectOf(f.known, f.spacesOf(drafts))
+	if !p.CanPass {
+		p.unblock()
+	}
+	return p
+}
+
+// Adopted returns the deal that a run has made of a draft, or nil if its text breaks a link.
+func (f *Finder) Adopted(d Draft) *Deal {
+	d.Adopted = true
+	if all := f.spacesOf([]Draft{d})[0].asTheyAre(); all != nil {
+		return all[0]
+	}
+	return nil
+}
+
+func (f *Finder) spacesOf(drafts []Draft) (spaces []*space) {
+	byKey := map[string]*space{}
+	for _, d := range sortedDrafts(drafts) {
+		vote, start := f.vote(d), f.model.optionsOf(d.Text)
+		key := fmt.Append(nil, d.Procedure, vote.usual, vote.author, vote.called)
+		for v, o := range start {
+			if o == f.model.vars[v].absent() {
+				key = fmt.Append(key, " ", v)
+			}
+		}
+		sp := byKey[string(key)]
+		if sp == nil {
+			sp = &space{problem: f.model, Knowledge: f.known, vote: vote}
+			byKey[string(key)], spaces = sp, append(spaces, sp)
+		}
+		sp.drafts, sp.starts = append(sp.drafts, d), append(sp.starts, start)
+	}
+	return spaces
+}

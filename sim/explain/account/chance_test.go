@@ -1,0 +1,215 @@
+//go:build !short
+
+package account_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/simtest/depth"
+)
+
+// The oracle in this file reads only scripts and records. It does not use package account.
+
+// cutOff is a fault of one node, in hours.
+type cutOff struct {
+	kind, capital string
+	from, until   int
+}
+
+// amendedTalks is a script without faults, and the faults to add.
+type amendedTalks struct {
+	text   string
+	faults []cutOff
+}
+
+// newAmendedTalks returns talks on two plans, with amendments and one or two stages. Moves and deadlines are at even
+// hours and faults at odd hours. The capitals a, b and c always have a quorum.
+func newAmendedTalks(seed uint64) (x amendedTalks) {
+	r := rand.New(rand.NewPCG(seed, 0))
+	one := func(all ...string) string { return all[r.IntN(len(all))] }
+	var stages []string
+	for i := range 1 + r.IntN(2) {
+		rule := one("majority, veto: [d]", "majority, veto: [d, e]", "{yes: 2}, veto: [e]", "{yes: 4}", "{yes: 3}")
+		silence := one("", "", ", silence: consent")
+		stages = append(stages, fmt.Sprintf("{name: s%d, rule: %s, window: 40h, decides: fails-at-deadline%s}", i, rule, silence))
+	}
+	x.text = "format: 2\ncapitals: [a, b, c, d, e]\nhorizon: 12d\n"
+	x.text += fmt.Sprintf("procedure: {stages: [%s], on_amendment: %s}\nscript:\n", strings.Join(stages, ", "), one("restart", "restart", "stay"))
+	for _, plan := range []string{"truce", "border"} {
+		add := func(hour int, verb, by, rest string) {
+			x.text += fmt.Sprintf("  - {at: %dh, %s: %s, by: %s%s}\n", hour, verb, plan, by, rest)
+		}
+		votes := func(hour int, chance float64) {
+			for _, id := range []string{"a", "b", "c"} {
+				if r.IntN(8) > 0 {
+					add(hour, "consent", id, "")
+				}
+			}
+			for _, id := range []string{"d", "e"} {
+				if r.Float64() < chance {
+					verb := one("consent", "consent", "object", "veto")
+					add(hour+2, verb, id, map[string]string{"veto": ", citing: " + one("zone", "guards")}[verb])
+				}
+			}
+		}
+		add(0, "propose", "a", ", terms: {zone: 20, guards: 5}")
+		hour := 0
+		for version := range r.IntN(3) {
+			votes(hour+2, 0.7)
+			hour += 10
+			add(hour, "amend", "b", fmt.Sprintf(", set: {zone: %d}", 19-version))
+		}
+		for stage := range stages {
+			votes(hour+2+40*stage, 0.4)
+		}
+	}
+	for _, id := range []string{"d", "e"}[r.IntN(2):] {
+		from := 1 + 2*r.IntN([]int{8, 30}[r.IntN(2)])
+		x.faults = append(x.faults, cutOff{one("crash", "isolate"), id, from, from + []int{12, 50, 200, 200}[r.IntN(4)]})
+	}
+	return x
+}
+
+func (x amendedTalks) withFaults() string {
+	text := x.text
+	for _, f := range x.faults {
+		text += fmt.Sprintf("  - {at: %dh, %s: %s, for: %dh}\n", f.from, f.kind, f.capital, f.until-f.from)
+	}
+	return text
+}
+
+// closedVote is a vote on one version in one stage.
+type closedVote struct {
+	stage          string
+	version        int
+	opened, closed int // hours
+	answered       map[string]bool
+}
+
+// decidingVotes returns the vote in which a plan failed, or the votes that adopted it.
+func decidingVotes(r *sim.Report, plan *terms.PlanView) []*closedVote {
+	var all []*closedVote
+	var now *closedVote
+	vetoes := map[string]bool{}
+	take := func(events []terms.Event) {
+		for _, e := range events {
+			hour := int(e.Time.Sub(r.Scenario.Start) / terms.Hour)
+			switch {
+			case e.Plan != plan.ID:
+			case e.Kind == terms.EventStageOpened, e.Kind == terms.EventVersion:
+				now = &closedVote{stage: e.Stage, version: e.Version, opened: hour, answered: map[string]bool{}}
+				all = append(slices.DeleteFunc(all, func(x *closedVote) bool { return x.stage >= e.Stage }), now)
+			case e.Kind == terms.EventVetoCleared:
+				delete(vetoes, e.Capitals[0])
+			case e.Kind == terms.EventStagePassed, e.Kind == terms.EventDecided:
+				now.closed = hour
+				for id := range vetoes {
+					now.answered[id] = true
+				}
+			}
+		}
+	}
+	for _, e := range r.Record {
+		deadlines, events := e.SplitEvents()
+		take(deadlines)
+		if m := e.Move; m.Plan == plan.ID && m.IsAnswer() && e.Result.Code != terms.RefusedVersion {
+			now.answered[m.Capital] = true
+			switch {
+			case e.Result.Refused:
+			case m.Verb == terms.VerbVeto:
+				vetoes[m.Capital] = true
+			case m.Verb == terms.VerbConsent:
+				delete(vetoes, m.Capital)
+			}
+		}
+		take(events)
+	}
+	if plan.Outcome != terms.Adopted {
+		return all[len(all)-1:]
+	}
+	return all
+}
+
+// leavesNoChance reports whether the node was down when a vote closed, or never received its version.
+func (f cutOff) leavesNoChance(v *closedVote) bool {
+	if f.kind == "crash" {
+		return f.from < v.closed && v.closed < f.until
+	}
+	return f.from < v.opened && v.closed < f.until
+}
+
+func passes(r *sim.Report, plan string, v *closedVote) bool {
+	return slices.ContainsFunc(r.Record, func(entry terms.Entry) bool {
+		return slices.ContainsFunc(entry.Result.Events, func(e terms.Event) bool {
+			return e.Kind == terms.EventStagePassed && e.Plan == plan && e.Stage == v.stage && e.Version == v.version
+		})
+	})
+}
+
+// couldDiffer gives each capital that had no chance and has no answer a consent, and then a no, in the run without faults.
+// It reports whether a deciding vote then ends the other way.
+func (x amendedTalks) couldDiffer(t *testing.T, played, faultless *sim.Report, plan int) bool {
+	id := played.Plans[plan].ID
+	votes := decidingVotes(played, &played.Plans[plan])
+	if played.Plans[plan].Outcome != terms.Adopted { // without faults, the plan can fail in an earlier stage
+		votes = decidingVotes(played, &terms.PlanView{ID: id, Outcome: terms.Adopted})
+	}
+	for _, v := range decidingVotes(faultless, &faultless.Plans[plan]) {
+		i := slices.IndexFunc(votes, func(other *closedVote) bool { return other.stage == v.stage })
+		for _, verb := range []string{"consent", "object"} {
+			added := ""
+			for _, f := range x.faults {
+				if i >= 0 && f.leavesNoChance(votes[i]) && !v.answered[f.capital] {
+					added += fmt.Sprintf("  - {at: %dmin, %s: %s, by: %s}\n", v.opened*60+1, verb, id, f.capital)
+				}
+			}
+			if added != "" && passes(playDirect(t, x.text+added), id, v) != passes(faultless, id, v) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func playDirect(t *testing.T, text string) *sim.Report {
+	t.Helper()
+	s, err := scenarios.Parse("s.yaml", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+func TestPerhapsExactlyIfAnAnswerWithoutAChanceCouldHaveMattered(t *testing.T) {
+	counts := map[bool]int{}
+	for _, seed := range depth.Seeds(uint64(300), 100, 244) {
+		x := newAmendedTalks(seed)
+		played, faultless := playText(t, x.withFaults()), playDirect(t, x.text)
+		for _, p := range account.Of(played) {
+			if p.Cause == account.Fault { // the two runs differ, so there is no doubt
+				continue
+			}
+			i := slices.IndexFunc(played.Plans, func(v terms.PlanView) bool { return v.ID == p.View.ID })
+			want := x.couldDiffer(t, played, faultless, i)
+			counts[want]++
+			if got := p.Cause == account.MaybeFault; got != want {
+				t.Errorf("seed %d: %s is decided by %s, but the oracle says perhaps = %t:\n%s", seed, p.View.ID, p.Cause, want, x.withFaults())
+			}
+		}
+	}
+	if min(counts[true], counts[false]) < depth.Floor(50) {
+		t.Errorf("too few cases of one kind: %v", counts)
+	}
+}

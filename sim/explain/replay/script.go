@@ -1,0 +1,39 @@
+package replay
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/scenarios/model"
+)
+
+// Keyed returns a copy of a script whose steps keep their random times, wherever a change puts them.
+func Keyed(script []model.Step) []model.Step {
+	keyed := append(make([]model.Step, 0, len(script)+1), script...) // most changes add one step
+	for i := range keyed {
+		if step := &keyed[i]; step.IsDrawn() {
+			step.Key = new(step.KeyAt(i))
+		}
+	}
+	return keyed
+}
+
+// Without returns a script without some of its steps.
+func Without(script []model.Step, leaveOut func(model.Step) bool) []model.Step {
+	return slices.DeleteFunc(Keyed(script), leaveOut)
+}
+
+// Place returns the index for a new step with a fixed time. It plays as at [model.Step.PlaceIn]. But
+// a reader looks for it before later steps, so it passes those whose times do not depend on their places.
+func Place(script []model.Step, added *model.Step) int {
+	place := added.PlaceIn(script)
+	if place < len(script) {
+		return place
+	}
+	canPass := func(step *model.Step) bool {
+		return !step.IsDrawn() && (step.At == nil || step.At.Min > added.At.Min)
+	}
+	for place > 0 && canPass(&script[place-1]) {
+		place--
+	}
+	return place
+}

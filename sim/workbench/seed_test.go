@@ -1,5 +1,0 @@
-package workbench_test
-
-import "github.com/parley-sim/parley/sim/bubble"
-
-func init() { bubble.EnableSeed() } // so that a run can be repeated
