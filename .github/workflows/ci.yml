@@ -51,7 +51,7 @@ jobs:
         uses: actions/cache@v5
         with:
           path: /root/.cache/parley
-          key: releases-${{ env.FULL }}-${{ hashFiles('cmd/internal/releases/**') }}
+          key: releases-${{ env.FULL }}-${{ hashFiles('cmd/internal/tests/releases/**') }}
           restore-keys: releases-
       - run: HOME=/root .ci/run $FULL ${{ matrix.lane }} # Firefox refuses the home of another user
 

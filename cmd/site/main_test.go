@@ -9,7 +9,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
-	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 )
 
 func TestMain(m *testing.M) { os.Exit(browser.Run(m)) }

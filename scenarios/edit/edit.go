@@ -8,11 +8,11 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/lazy"
 	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"github.com/parley-sim/parley/scenarios/internal/yamltree"
+	"github.com/parley-sim/parley/scenarios/lazy"
 	"github.com/parley-sim/parley/scenarios/model"
 )
 

@@ -7,11 +7,11 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/observe/raftlogs"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // This file says whether the nodes of a LogView have the same log, and which are behind.

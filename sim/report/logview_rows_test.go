@@ -118,7 +118,7 @@ expect: [{leader: ann}]`)
 }
 
 func TestAnEntryBesideASnapshotIsNeitherCommittedNorOverwritten(t *testing.T) {
-	file, err := os.ReadFile("../../cmd/internal/teaching/exercises/13-the-snapshot-that-never-ends/start/loop.yaml")
+	file, err := os.ReadFile("../../scenarios/exercises/13-the-snapshot-that-never-ends/start/loop.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

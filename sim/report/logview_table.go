@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/copies"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // mostStacked is how many names stand above the largest column. More are counted.

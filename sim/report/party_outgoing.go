@@ -4,14 +4,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
-	"github.com/parley-sim/parley/sim/analyst/tabled"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
+	"github.com/parley-sim/parley/sim/mediation/tabled"
 	"github.com/parley-sim/parley/sim/policy/bargain"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Outgoing lists what a party's copy discloses. It is for the sender only, because it quotes what was withheld.

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
@@ -12,6 +11,7 @@ import (
 	"github.com/parley-sim/parley/sim/observe/outages"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // runTeller adds to the rows of a record what only a run knows: its faults, and the fates of its moves.

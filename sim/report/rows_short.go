@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // This file has the short forms of a row, for the labels of a picture. Each keeps the verb and the fate.

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Stream words a run like [Text], but while it is under way, and so folds no moves. It serves the parley command.

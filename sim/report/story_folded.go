@@ -3,12 +3,12 @@ package report
 import (
 	"slices"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/explain/overview"
 	"github.com/parley-sim/parley/sim/explain/surprise"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // This file folds the last line, the causes and the failed expectations of a run with many plans.

@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/surprise"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 var pendingEvents = map[surprise.Event]string{

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/parley-sim/parley/node/support/lazy"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
+	"github.com/parley-sim/parley/scenarios/lazy"
 	"github.com/parley-sim/parley/scenarios/model"
 )
 

@@ -3,9 +3,9 @@ package parser
 import (
 	"slices"
 
-	"github.com/parley-sim/parley/node/support/lazy"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
+	"github.com/parley-sim/parley/scenarios/lazy"
 	"github.com/parley-sim/parley/scenarios/model"
 )
 

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/lazy"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
+	"github.com/parley-sim/parley/scenarios/lazy"
 )
 
 // A derived id drops the signs of its name, so D+30 and D-30 have the same one. This file tells them apart.

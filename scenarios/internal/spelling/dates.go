@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/parley-sim/parley/node/support/lazy"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/lazy"
 )
 
 const (

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/parley-sim/parley/node/support/lazy"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/lazy"
 )
 
 var numberedDay = lazy.Compile(`^day ?(\d{1,5})(?: ·)?($|[ ,].*)`)

@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/lazy"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/lazy"
 )
 
 // Number reads a decimal number: "5 000", "2,5", "5k", "12 million", "5e3". One of the units may

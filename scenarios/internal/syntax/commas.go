@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/lazy"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
+	"github.com/parley-sim/parley/scenarios/lazy"
 	"github.com/parley-sim/parley/scenarios/model"
 )
 

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/parley-sim/parley/node/support/lazy"
 	"github.com/parley-sim/parley/node/support/textfile"
+	"github.com/parley-sim/parley/scenarios/lazy"
 )
 
 // fix replaces a part of the text before the library reads it. Each has only one possible meaning,

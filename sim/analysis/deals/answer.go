@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"strings"
 
-	prose "github.com/parley-sim/parley/node/support/text"
-	"github.com/parley-sim/parley/sim/analyst/briefing"
+	"github.com/parley-sim/parley/sim/mediation/briefing"
 	"github.com/parley-sim/parley/sim/report/chart"
+	prose "github.com/parley-sim/parley/sim/text"
 )
 
 // Answer returns the part of the report that says whether all accept some deal, also one that leaves

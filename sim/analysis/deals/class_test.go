@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report/wording"
+	prose "github.com/parley-sim/parley/sim/text"
 )
 
 // TestClassNotes checks the table "What is possible" in the teacher's notes on each class scenario.

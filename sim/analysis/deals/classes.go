@@ -6,8 +6,8 @@ import (
 	"math/big"
 	"slices"
 
-	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
+	prose "github.com/parley-sim/parley/sim/text"
 )
 
 // classifyAll decides which terms a deal can leave out, and puts all values into classes. It returns

@@ -8,12 +8,12 @@ import (
 	"math/big"
 	"slices"
 
-	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report/wording"
+	prose "github.com/parley-sim/parley/sim/text"
 )
 
 // MaxDeals limits how many deals are compared, since each of them takes time. If no capital and

@@ -8,9 +8,9 @@ import (
 	"math/big"
 	"slices"
 
-	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/chart"
+	prose "github.com/parley-sim/parley/sim/text"
 )
 
 // cells is how many cells a plot has from left to right, and from bottom to top. In each cell, at

@@ -6,8 +6,8 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/analyst/briefing"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
+	"github.com/parley-sim/parley/sim/mediation/briefing"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
 	"github.com/parley-sim/parley/sim/report/chart"
 )
 

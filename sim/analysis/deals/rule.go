@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
 	"github.com/parley-sim/parley/sim/policy"
 )
 

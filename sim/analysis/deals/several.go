@@ -3,14 +3,14 @@ package deals
 import (
 	"context"
 
-	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/analyst/briefing"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/explain/replay"
+	"github.com/parley-sim/parley/sim/mediation/briefing"
 	"github.com/parley-sim/parley/sim/report/chart"
 	"github.com/parley-sim/parley/sim/report/wording"
+	prose "github.com/parley-sim/parley/sim/text"
 )
 
 // reviewSection returns the answer for a script with several plans: the overview, and a row for each plan that fails.

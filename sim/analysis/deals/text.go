@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/chart"
+	prose "github.com/parley-sim/parley/sim/text"
 )
 
 // Sections describes a result in words and charts, for a terminal or a page.

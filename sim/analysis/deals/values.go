@@ -6,9 +6,9 @@ import (
 	"math/big"
 	"slices"
 
-	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/wording"
+	prose "github.com/parley-sim/parley/sim/text"
 )
 
 // axis has the possible values of a term, numbered from 0. The values of a quantity with steps are

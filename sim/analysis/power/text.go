@@ -6,10 +6,10 @@ import (
 	"math/big"
 	"slices"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/chart"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Limits for the length of the text.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/explain/overview"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // planClause says how a plan ends.

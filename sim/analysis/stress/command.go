@@ -8,12 +8,12 @@ import (
 
 	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/support/child"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/explain/faultfile"
+	"github.com/parley-sim/parley/sim/analysis/faultfile"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // shown is the finding that the text explains.

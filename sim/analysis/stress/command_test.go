@@ -10,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
@@ -19,6 +18,7 @@ import (
 	"github.com/parley-sim/parley/sim/explain/contrast"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // stressWith searches a file as "parley stress talks.yaml --seed SEED --with STEP" does. It returns the

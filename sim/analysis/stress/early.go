@@ -3,7 +3,7 @@ package stress
 import (
 	"sync"
 
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // earlyAnswer tells [Options.Shortest] of the shortest finding so far. A nil earlyAnswer tells nobody.

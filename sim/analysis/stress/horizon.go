@@ -6,7 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/explain/faultfile"
+	"github.com/parley-sim/parley/sim/analysis/faultfile"
 )
 
 // addLasting adds the faults that a finding would hide. The shortest fault for a change may make it only

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/analysis/stress"
 	"github.com/parley-sim/parley/sim/simtest/golden"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 const procedure = "procedures: {talks: {stages: [{members: [kyiv, moscow], rule: unanimous, window: 2d}]}}\n"

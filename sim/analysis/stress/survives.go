@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/explain/faultfile"
+	"github.com/parley-sim/parley/sim/analysis/faultfile"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // The findings are those of a file in which elections may have fixed winners.

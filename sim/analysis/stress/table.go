@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/analysis/faultfile"
 	"github.com/parley-sim/parley/sim/explain/account"
-	"github.com/parley-sim/parley/sim/explain/faultfile"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // usualRows is how many other faults the short text lists. It lists more if they lead to further outcomes.

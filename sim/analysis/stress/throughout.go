@@ -6,8 +6,8 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/analysis/faultfile"
 	"github.com/parley-sim/parley/sim/explain/account"
-	"github.com/parley-sim/parley/sim/explain/faultfile"
 )
 
 // playThroughout finds out whether a capital can be down from the start to the end. Only real Raft can say yes.

@@ -3,8 +3,8 @@ package stress
 import (
 	"slices"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // mixedTies is what remains to be said if the changes have nothing more in common.

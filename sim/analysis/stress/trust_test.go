@@ -9,11 +9,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/stress"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 func surviving(t *testing.T, file string, length terms.Duration) *stress.Result {

@@ -6,7 +6,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/explain/faultfile"
+	"github.com/parley-sim/parley/sim/analysis/faultfile"
 )
 
 // The search is of the file as it is written. This file says what answers_wait would change in its result.

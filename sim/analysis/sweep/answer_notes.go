@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/support/advice"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim/report/chart"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // notes are the labelled lines below the tables of an answer.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/chart"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 const (

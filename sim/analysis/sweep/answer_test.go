@@ -12,7 +12,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/edit"
@@ -22,6 +21,7 @@ import (
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/report/chart"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // randomSweep has a file with placeholders, so that a single run needs none of the code that applies inputs.

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/support/advice"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/report/chart"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // rangeEnd is the first or the last value of a range. On the axis of a table, each listed case has its own ends.

@@ -10,7 +10,7 @@ import (
 	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/explain/faultfile"
+	"github.com/parley-sim/parley/sim/analysis/faultfile"
 )
 
 // FailedExample returns a scenario file with the inputs, seed, faults and expectations of a failed run, and a name

@@ -13,10 +13,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/report/sheet"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // fileHeader is the first line of a results file. It has everything that is needed to play the

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/support/advice"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 func (w *Sweep) seedVaries() bool { return slices.ContainsFunc(w.inputs, (*input).isSeed) }

@@ -11,7 +11,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/explain/faultfile"
+	"github.com/parley-sim/parley/sim/analysis/faultfile"
 )
 
 // fileOf returns the scenario file with the inputs of a run, except for its random faults.

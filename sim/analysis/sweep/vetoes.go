@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // RefusedVetoes sums up [PlanResult.RefusedVetoes]. A varied rule can take a veto away, and the plan can then pass

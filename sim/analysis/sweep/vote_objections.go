@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // LostVetoes says what follows if a varied rule or veto takes away a veto that the script uses.

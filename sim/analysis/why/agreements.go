@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strconv"
 
-	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
+	prose "github.com/parley-sim/parley/sim/text"
 )
 
 // addAgreements adds changes that can matter after the adoption of a plan. They are about the

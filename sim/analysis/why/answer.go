@@ -2,7 +2,7 @@ package why
 
 import (
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/analyst/briefing"
+	"github.com/parley-sim/parley/sim/mediation/briefing"
 	"github.com/parley-sim/parley/sim/report/wording"
 )
 

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
+	prose "github.com/parley-sim/parley/sim/text"
 )
 
 // maxPeriods is how many missed periods one change makes up for. Each needs a line in the file.

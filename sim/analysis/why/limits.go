@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
-	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
 	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
 	"github.com/parley-sim/parley/sim/policy"
+	prose "github.com/parley-sim/parley/sim/text"
 )
 
 // limit is a red line or a need of a capital, the lowest score that the capital accepts, or its

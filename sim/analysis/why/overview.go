@@ -1,10 +1,10 @@
 package why
 
 import (
-	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/overview"
 	"github.com/parley-sim/parley/sim/report/wording"
+	prose "github.com/parley-sim/parley/sim/text"
 )
 
 // ended is the run that an answer explains. It is empty in an answer that [Explain] has not made.

@@ -5,10 +5,10 @@ import (
 	"io"
 	"strings"
 
-	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
+	prose "github.com/parley-sim/parley/sim/text"
 )
 
 // WriteText writes the cause and the smallest changes of each answer. Lines that start with "~" are about machines.

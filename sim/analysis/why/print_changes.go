@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
+	prose "github.com/parley-sim/parley/sim/text"
 )
 
 // This file prints the lists of changes.

@@ -8,9 +8,9 @@ import (
 
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/analyst/briefing"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
 	"github.com/parley-sim/parley/sim/explain/replay"
+	"github.com/parley-sim/parley/sim/mediation/briefing"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
 )
 
 // Player plays a scenario on real Raft in virtual time. If the parameter "whole" is false, the

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strconv"
 
-	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	prose "github.com/parley-sim/parley/sim/text"
 )
 
 // stageFinder collects changes of one stage that could lead to the goal, such as another rule or a

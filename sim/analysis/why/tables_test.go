@@ -9,12 +9,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/why"
 	"github.com/parley-sim/parley/sim/explain/contrast"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 func reactingStory(seed uint64) string {

@@ -9,7 +9,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
 )
 
 // addTexts adds the changes that are about the texts of plans. With such a change, a plan or an

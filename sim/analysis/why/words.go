@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strings"
 
-	prose "github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report/wording"
+	prose "github.com/parley-sim/parley/sim/text"
 )
 
 // words writes capitals, plans, terms and times as the run's report does. Its own methods write

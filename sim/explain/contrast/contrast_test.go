@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/bubble"
@@ -12,6 +11,7 @@ import (
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/simtest/golden"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 func init() { bubble.EnableSeed() }

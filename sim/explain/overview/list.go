@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strconv"
 
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // shortestRange is the least number of names that a range replaces.

@@ -4,7 +4,7 @@ import (
 	"math"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Bars is a chart with one horizontal bar in each row. A negative value has no bar.

@@ -24,7 +24,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // DefaultWidth is the width of text in columns, unless [Options] say another width.

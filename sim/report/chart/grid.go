@@ -1,6 +1,6 @@
 package chart
 
-import "github.com/parley-sim/parley/node/support/text"
+import "github.com/parley-sim/parley/sim/text"
 
 // Grid is a table of shares. On a page, each cell has a colour between that of [Bad] and that of [Good].
 type Grid struct {

@@ -3,7 +3,7 @@ package chart
 import (
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Note is a paragraph beside a label of up to seven characters. The paragraphs of consecutive notes are aligned.

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Told is a table with its words, ready for a terminal, a page or JSON.

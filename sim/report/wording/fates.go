@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // This file words the fates of moves that had to wait.

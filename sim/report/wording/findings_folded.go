@@ -4,12 +4,12 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/explain/overview"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // This file shortens the words for an expectation about many plans.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/overview"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // This file folds the results of a run with many plans.

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/report/inforce"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // mostContradictions is how many are put into words. Their number grows with the square of the agreements.

@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Name returns the name of a capital.

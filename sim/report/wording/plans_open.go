@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // VoteGoesOn tells a capital whose move is not recorded that the vote does not wait, and warns if silence

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/policy"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // compared writes what a test asks of the value of its term: "The UN or Isle", "4 boats or more".

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // The sentences about duties of several, periods, and requests for more time.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // This file words what would have happened without the faults.

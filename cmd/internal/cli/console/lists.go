@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // NamesOf returns the name of each item of a list.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/support/child"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 func TestWrappersKeepCommandsWhole(t *testing.T) {

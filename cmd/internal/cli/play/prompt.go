@@ -13,7 +13,7 @@ import (
 	"github.com/peterh/liner"
 	"golang.org/x/term"
 
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Prompt shows a prompt, and reads a line. At the end of the input, the error is [io.EOF].

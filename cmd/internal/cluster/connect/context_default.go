@@ -9,7 +9,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/node/host"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // TargetOrDefault is like TargetOf. If nothing says where the conference is, it takes the only one in DataHome,

@@ -12,9 +12,9 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Impairment says what the fault slow or drop does to messages.

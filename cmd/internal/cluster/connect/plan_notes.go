@@ -6,9 +6,9 @@ import (
 
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/support/advice"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // faultNotes returns, by capital, the moves on a plan that were lost, and what is wrong with the node of a capital whose

@@ -14,9 +14,9 @@ import (
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/support/advice"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // ownNodeTime is how long parley plan waits for the capital's own node before it asks the others.

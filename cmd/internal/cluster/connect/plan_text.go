@@ -13,10 +13,10 @@ import (
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // ToldPlans is what a command can print of plans.

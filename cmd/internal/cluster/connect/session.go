@@ -22,9 +22,9 @@ import (
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/support/advice"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Session is the connection of one command to the capitals of a conference. The command uses the

@@ -13,7 +13,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/node/host"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // This file words the way back from a config.json that cannot be read.

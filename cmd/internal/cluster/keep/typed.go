@@ -9,11 +9,11 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cluster/agenda"
 	"github.com/parley-sim/parley/cmd/internal/cluster/notes"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Typed is what was typed on a cluster, as far as a script can say it.

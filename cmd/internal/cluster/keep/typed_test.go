@@ -59,7 +59,7 @@ func movesIn(record []terms.Entry) (all []terms.Move) {
 func TestEveryRecordIsWrittenBack(t *testing.T) {
 	var files []string
 	for _, pattern := range []string{
-		"cmd/internal/teaching/exercises/*/*", "scenarios/*/*", "scenarios/*/*/*", "sim/testdata/*", "sim/testdata/*/*",
+		"scenarios/exercises/*/*", "scenarios/*/*", "scenarios/*/*/*", "sim/testdata/*", "sim/testdata/*/*",
 		"scenarios/internal/parser/testdata/*", "scenarios/internal/parser/testdata/*/*",
 	} {
 		found, _ := filepath.Glob("../../../../" + pattern + ".yaml")

@@ -19,9 +19,9 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cluster/keep"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/identity"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // fileOfNames is the file of a conference that is founded from names.

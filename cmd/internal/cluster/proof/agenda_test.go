@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 func openAgenda(t *testing.T) *conference {

@@ -13,9 +13,9 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/record"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 var forgeries = flag.Int("forgeries", 0, "how many records TestNothingUnsignedIsAscribed forges; 0: 1,000, or 100 with -short")

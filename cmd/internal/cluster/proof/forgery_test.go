@@ -16,9 +16,9 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/parley-sim/parley/node/record"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 var forces = []string{"none", "un", "coalition"}

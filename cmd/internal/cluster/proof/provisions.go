@@ -3,8 +3,8 @@ package proof
 import (
 	"slices"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // describeProvisions writes all that a proposal has beside its articles.

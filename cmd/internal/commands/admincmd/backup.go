@@ -17,8 +17,8 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/cmd/internal/cluster/notes"
 	"github.com/parley-sim/parley/node/record"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/support/textfile"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // BackupResult is the JSON of parley backup.

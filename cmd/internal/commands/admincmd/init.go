@@ -13,10 +13,10 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cluster/launch"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/support/advice"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 func InitCommand(e *console.Env) *cli.Command {

@@ -17,10 +17,10 @@ import (
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/support/advice"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // initFromBackup creates the directories into which a backup can be restored: those of the founders,

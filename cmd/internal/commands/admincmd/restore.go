@@ -15,11 +15,11 @@ import (
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/support/advice"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // RestoreResult is the JSON of parley restore.

@@ -11,12 +11,12 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/analysis/deals"
 	"github.com/parley-sim/parley/sim/analysis/power"
 	"github.com/parley-sim/parley/sim/report/chart"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 const analyzeHelp = `Analyzes the parties' positions and the voting rules to show whether a deal

@@ -9,8 +9,8 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
-	"github.com/parley-sim/parley/node/support/text"
-	"github.com/parley-sim/parley/sim/analyst/domains"
+	"github.com/parley-sim/parley/sim/mediation/domains"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 const importHelp = `Creates a scenario from a spreadsheet of positions, or from a negotiation

@@ -14,12 +14,12 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/cmd/internal/cluster/proof"
 	"github.com/parley-sim/parley/node/record"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 func RecordCommand(e *console.Env) *cli.Command {

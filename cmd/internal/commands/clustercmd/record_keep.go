@@ -17,11 +17,11 @@ import (
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/support/child"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // typedSource is what parley record --keep reads.

@@ -10,9 +10,9 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node/host"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // maxMovesRead is the longest record that a plain status reads to count the votes.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // briefStatus returns the status for a screen, with the most important first. The screen cuts the line of each plan.

@@ -16,9 +16,9 @@ import (
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/support/advice"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // askingHelp returns the part of a move's help that says when asksPerson and confirmText ask, or "" if they never do.

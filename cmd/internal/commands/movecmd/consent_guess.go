@@ -11,9 +11,9 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // tellGuess says on standard error what a yes has gone to, if it has named no version or no length, and there were several.

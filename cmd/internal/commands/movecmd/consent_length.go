@@ -9,9 +9,9 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 const lengthHelp = `Without --for, you agree to the most recently requested duration. If several

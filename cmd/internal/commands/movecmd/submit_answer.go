@@ -12,10 +12,10 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // mostRetold is the longest record that is read for the row of one move.

@@ -17,10 +17,10 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/web/live"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/support/advice"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 func PlayCommand(e *console.Env, app func() *cli.App) *cli.Command {

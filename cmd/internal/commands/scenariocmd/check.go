@@ -11,10 +11,10 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/agent"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 const checkHelp = `Checks scenario files for errors and warnings, without running them.

@@ -12,10 +12,10 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
 	"github.com/parley-sim/parley/cmd/internal/cli/worker"
 	"github.com/parley-sim/parley/node/support/advice"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // mostWarnings is how many warnings of a file follow its report.

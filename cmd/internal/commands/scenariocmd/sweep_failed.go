@@ -8,9 +8,9 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // replayFile returns the name by which another command can read the sweep's scenario. It returns ""

@@ -13,11 +13,11 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
 	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/support/child"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/scenarios/exercises"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 func LessonCommand(e *console.Env) *cli.Command {

@@ -15,10 +15,10 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
 	"github.com/parley-sim/parley/cmd/internal/cli/webpage"
 	"github.com/parley-sim/parley/cmd/internal/cli/worker"
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
 	"github.com/parley-sim/parley/cmd/internal/web/page"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/sim"
 )
 

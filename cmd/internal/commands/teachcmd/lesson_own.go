@@ -7,10 +7,10 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // This file has the parts of parley lesson that are about a teacher's own exercises.

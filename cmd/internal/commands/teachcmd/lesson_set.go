@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 var (

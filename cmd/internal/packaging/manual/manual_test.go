@@ -15,7 +15,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"golang.org/x/net/html"
 
-	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 )
 
 func TestMain(m *testing.M) { os.Exit(browser.Run(m)) }
@@ -71,7 +71,7 @@ func TestEachPageIsInTheManual(t *testing.T) {
 	isNoManual := func(folder string) bool {
 		name := path.Base(folder)
 		isHidden := strings.HasPrefix(name, ".") && folder != "."
-		isForStudents := path.Dir(folder) == "cmd/internal/teaching/exercises"
+		isForStudents := path.Dir(folder) == "scenarios/exercises"
 		return isHidden || isForStudents || name == "testdata" || name == "vendor"
 	}
 	err := fs.WalkDir(project, ".", func(file string, d fs.DirEntry, err error) error {

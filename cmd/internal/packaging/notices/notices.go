@@ -8,7 +8,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"io/fs"
 	"maps"
 	"os"
 	"os/exec"
@@ -26,6 +25,9 @@ those under the Mozilla Public License, run "go mod download PATH@VERSION",
 or visit the repository at PATH.
 `
 
+// vendored has the folders of the JavaScript libraries. Unlike a pattern, a path that is out of date gives an error.
+var vendored = []string{"cmd/internal/web/editor/web/vendor", "cmd/internal/web/shared/vendor"}
+
 // licenceFile matches the names of files that must be passed on with a program.
 var licenceFile = regexp.MustCompile(`(?i)^(licen[cs]e|notice|copying|patents)([-_]\w+)?(\.(txt|md|rst))?$`)
 
@@ -36,11 +38,8 @@ func For(ctx context.Context, program, system, processor string) (string, error)
 	if err != nil {
 		return "", err
 	}
-	for _, pattern := range []string{"sim/*/web/vendor", "sim/*/*/web/vendor"} {
-		found, _ := fs.Glob(os.DirFS("."), pattern) // the pattern is valid
-		for _, folder := range found {
-			parts["JavaScript libraries in "+path.Dir(folder)] = []string{folder}
-		}
+	for _, folder := range vendored {
+		parts["JavaScript libraries in "+path.Dir(folder)] = []string{folder}
 	}
 	return write(parts)
 }

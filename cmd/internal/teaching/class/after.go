@@ -10,12 +10,12 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/deals"
 	"github.com/parley-sim/parley/sim/policy"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 const (

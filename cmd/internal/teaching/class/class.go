@@ -34,11 +34,11 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/web/live"
 	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/storage"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Options say what a class plays, and how it is started.

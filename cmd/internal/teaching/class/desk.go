@@ -11,7 +11,7 @@ import (
 	qr "github.com/piglig/go-qr"
 
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // deskRequests returns the functions that carry out the requests of the lecturer, by path.

@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/cmd/internal/teaching/class/web"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim/report/sheet"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // The files for the discussion: its page, and a table of all that happened.

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // incident is something that happened to the machines of a room. It is in no record, so the state

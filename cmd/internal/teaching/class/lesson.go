@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/policy"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // This file finds what the rooms of a class can teach, for the discussion.

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // promise is a student's "Accept if": the capital accepts as soon as the text has exactly the wanted

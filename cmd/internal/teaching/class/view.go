@@ -7,12 +7,12 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // clock returns the clock of the class. The caller holds c.mu.

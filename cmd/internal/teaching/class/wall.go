@@ -10,7 +10,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/teaching/class/web"
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // wallPages serves the page that a projector shows to the whole class. The wall has the code of the

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 )
 
 // TestWholeClass checks a class of 30 students in five rooms. Four of the rooms sign. If Chromium

@@ -10,10 +10,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/scenarios/model"
 )
 

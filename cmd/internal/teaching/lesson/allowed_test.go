@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 

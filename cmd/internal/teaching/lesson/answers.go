@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 // readAnswers reads answers.yaml. Free text need not be YAML: people write colons, # and new lines.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )

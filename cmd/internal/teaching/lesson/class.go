@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/node/support/advice"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/sim/report/chart"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Class returns a report on a class: a table with each student's points and total, the reasons of failures,

@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/node"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/observe/raftlogs"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Exercise 13: catching up after a partition. Paris was the leader, and was cut off. If the new leader or

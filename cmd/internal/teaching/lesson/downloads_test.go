@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 // quickExercise returns an exercise that is graded with one seed, and a folder that passes and one that fails.

@@ -10,11 +10,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Each student answers at random, perhaps checks, opens the solution and copies it.

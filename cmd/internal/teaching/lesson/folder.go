@@ -13,10 +13,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 // The files in a student's folder, besides the exercise's own files (lessons.Lesson.Files).

@@ -5,9 +5,9 @@ import (
 	"context"
 	"maps"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/stage"
 	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 // The key "format" chooses defaults. These belong to the exercise, so a student's line changes no grade.

@@ -1,7 +1,7 @@
 // Package lesson grades exercises. It plays the files of a student several times, with different
 // seeds, and reports the first mistake of each check.
 //
-// The exercises are in cmd/internal/teaching/exercises, or in a teacher's own folder: see [Load]. Their checks are
+// The exercises are in scenarios/exercises, or in a teacher's own folder: see [Load]. Their checks are
 // data, which expect.go carries out. Checks that expectations cannot express have code, in
 // systems.go, compaction.go and negotiation.go. The package also manages the
 // folder of a student, and never overwrites work in it. The caller provides a [Player], which plays
@@ -18,9 +18,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/sim"
 )
 

@@ -10,10 +10,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/exercises"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // piece is something that was handed in: the work in one exercise, or what cannot be read as such.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"

@@ -12,11 +12,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Marking says how the work of a class is graded.

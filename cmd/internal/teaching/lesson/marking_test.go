@@ -18,9 +18,9 @@ import (
 	"testing/fstest"
 	"time"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/chart"
 )
@@ -341,7 +341,7 @@ func TestFreeText(t *testing.T) {
 // TestExercise9NeedsNoGo checks that a teacher's copy of it is ready, and that links between terms are
 // no way to rule out the better texts.
 func TestExercise9NeedsNoGo(t *testing.T) {
-	l := exercise(os.DirFS("../exercises/09-draft-the-plan"))
+	l := exercise(os.DirFS("../../../../scenarios/exercises/09-draft-the-plan"))
 	for _, trial := range must(lesson.Verify(t.Context(), l, "mine", quickPlayer{})) {
 		if !trial.OK {
 			t.Errorf("%s %s", trial.Name, trial.Says)

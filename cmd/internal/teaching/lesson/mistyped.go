@@ -7,9 +7,9 @@ import (
 	"reflect"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 // A student can no longer correct work that was handed in, so a blank or mistyped answer costs only its own points,

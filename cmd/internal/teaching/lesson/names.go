@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 // This file tells from the layout of a class's folders whose work each exercise is.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/scenarios/exercises"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // OnlyExercise returns one summary for each student: her best work in one exercise. A student without

@@ -15,9 +15,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 // New writes a small exercise into a new folder. A teacher begins her own exercise from it.

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 func TestAFreePartChangesWhatNamesIt(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"time"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 // keepPassed stores the files that have just passed, so that a student can experiment afterwards.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim/report/chart"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // The table of points, and the remarks below it.

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/stage"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 // State is the progress of a student in an exercise. Do not rely on it for an exam: StateFile is

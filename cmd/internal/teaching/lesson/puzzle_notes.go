@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/parley-sim/parley/cmd/internal/teaching/stage"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // teaching has what only a teacher reads about each puzzle. The minutes and mistakes are estimates.

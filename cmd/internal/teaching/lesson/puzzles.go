@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/progress"
 	"github.com/parley-sim/parley/cmd/internal/teaching/stage"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/scenarios/exercises"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // A puzzle of the stage is an exercise whose edited text is an address.

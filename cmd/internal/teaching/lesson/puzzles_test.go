@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // allPuzzles returns the file of a student who has solved all puzzles of 0.12.0. No flag rewrites it.

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/support/child"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/scenarios/exercises"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Text writes a grade for the student: first the predictions, then the checks, each with its

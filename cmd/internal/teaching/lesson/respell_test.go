@@ -10,12 +10,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/edit"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/explain/faultfile"
+	"github.com/parley-sim/parley/sim/analysis/faultfile"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 

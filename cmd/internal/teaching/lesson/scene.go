@@ -1,8 +1,8 @@
 package lesson
 
 import (
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/stage"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 // Scene returns the scene of the Raft visualizer that has the logs of an exercise's task, or "" if there is none.

@@ -3,7 +3,7 @@ package lesson_test
 import (
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 func TestStepsTakeTheTimesOfScenarios(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 // handedIn has the extensions of the files that students hand in. The workbench saves work in .json

@@ -11,10 +11,10 @@ import (
 
 	"github.com/jstemmer/go-junit-report/v2/junit"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/sheet"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Summary is the result of one exercise of a student. With --json, parley lesson check and

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 // readBeforePredicting returns all that a student sees before the first run, on one line and in lower case.

@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
 	"github.com/parley-sim/parley/cmd/internal/teaching/stage"
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/sim/report/chart"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 func puzzleWork(address, answer string) string {

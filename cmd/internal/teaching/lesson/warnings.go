@@ -3,8 +3,8 @@ package lesson
 import (
 	"slices"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/scenarios/model"
 )
 

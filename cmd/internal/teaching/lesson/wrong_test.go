@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 var placeholder = regexp.MustCompile(`\{[a-z]+\}`)

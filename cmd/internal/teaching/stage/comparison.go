@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim/observe/raftsteps"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // A puzzle without a rule ends with what its clicks do on nodes that have all rules. Only a replay can tell.

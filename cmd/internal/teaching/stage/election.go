@@ -7,8 +7,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim/observe/raftsteps"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // canTimeOut reports whether a node has an election timer. In hashicorp/raft, one that does not count itself has none.

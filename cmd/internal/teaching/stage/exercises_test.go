@@ -20,7 +20,7 @@ import (
 // TestExerciseScenes compares the first picture of each with the table in its task, and plays it to its end.
 func TestExerciseScenes(t *testing.T) {
 	for _, scene := range exerciseScenes() {
-		files, _ := filepath.Glob("../exercises/" + strings.TrimPrefix(scene.ID, "ex") + "-*/brief.md")
+		files, _ := filepath.Glob("../../../../scenarios/exercises/" + strings.TrimPrefix(scene.ID, "ex") + "-*/brief.md")
 		brief, err := os.ReadFile(files[0])
 		if err != nil {
 			t.Fatal(err)
@@ -65,7 +65,7 @@ func TestRefusalsHaveTheNamesOfTheTask(t *testing.T) {
 
 // logsOfExercise runs the file of an exercise, and returns its logs at the end of a day.
 func logsOfExercise(t *testing.T, number string, day int) *report.LogView {
-	files, _ := filepath.Glob("../exercises/" + number + "-*/start/*.yaml")
+	files, _ := filepath.Glob("../../../../scenarios/exercises/" + number + "-*/start/*.yaml")
 	text, err := os.ReadFile(files[0])
 	must(err)
 	s, err := scenarios.Parse(files[0], text)

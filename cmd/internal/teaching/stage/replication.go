@@ -7,8 +7,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/sim/observe/raftsteps"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // submit makes a capital's move. A follower passes it on to the node that it takes for the leader.

@@ -3,7 +3,7 @@ package stage
 import (
 	"fmt"
 
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // freeSize returns the number of nodes if the first part of an address is free play, or else 0.

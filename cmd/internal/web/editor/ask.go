@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
@@ -18,6 +17,7 @@ import (
 	"github.com/parley-sim/parley/sim/analysis/why"
 	"github.com/parley-sim/parley/sim/report/chart"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Ways lists changes of the file that would have led to another outcome.

@@ -8,14 +8,14 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/analyst/briefing"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
-	"github.com/parley-sim/parley/sim/analyst/tabled"
 	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/mediation/briefing"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
+	"github.com/parley-sim/parley/sim/mediation/tabled"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // board is all that the page shows about one plan, and the tabs of the others.

@@ -8,7 +8,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
 )
 
 // play plays a scenario without machines, and returns the conference at its end.

@@ -15,9 +15,9 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
-	"github.com/parley-sim/parley/sim/analyst/matrix"
-	"github.com/parley-sim/parley/sim/analyst/positions"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
+	"github.com/parley-sim/parley/sim/mediation/matrix"
+	"github.com/parley-sim/parley/sim/mediation/positions"
 )
 
 // Change is one change of the file: a capital proposes a plan, a term gets another value, a party

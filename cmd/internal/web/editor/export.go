@@ -7,13 +7,13 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/analyst/briefing"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
+	"github.com/parley-sim/parley/sim/mediation/briefing"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
 	"github.com/parley-sim/parley/sim/report/sheet"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Exported is a file to hand to somebody, and what its sender should know first.

@@ -10,13 +10,13 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
-	"github.com/parley-sim/parley/sim/analyst/positions"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
+	"github.com/parley-sim/parley/sim/mediation/positions"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Form is a scenario for people who do not want to read its file: a sentence with parts that can be

@@ -10,13 +10,13 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
-	"github.com/parley-sim/parley/sim/analyst/positions"
-	"github.com/parley-sim/parley/sim/explain/faultfile"
+	"github.com/parley-sim/parley/sim/analysis/faultfile"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
+	"github.com/parley-sim/parley/sim/mediation/positions"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // formEditor writes into the scenario's file what a user has filled into one sheet of the form. A

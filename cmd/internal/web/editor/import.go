@@ -11,12 +11,12 @@ import (
 
 	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/support/child"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/analyst/grid"
-	"github.com/parley-sim/parley/sim/analyst/positions"
-	"github.com/parley-sim/parley/sim/analyst/workbook"
+	"github.com/parley-sim/parley/sim/mediation/grid"
+	"github.com/parley-sim/parley/sim/mediation/positions"
+	"github.com/parley-sim/parley/sim/mediation/workbook"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // MaxSheet is the size in bytes of the largest spreadsheet that is read.

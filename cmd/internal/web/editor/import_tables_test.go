@@ -39,7 +39,7 @@ func seedTables(t testing.TB) (all []string) {
 	}
 	plainSheet := regexp.MustCompile(`(?m)^== .*\n((?:[^-\n].*\n)+)-- (?:has|gives)`)
 	for _, topic := range []string{"layouts", "marks", "trades", "words"} {
-		cases, err := os.ReadFile("../../../../sim/analyst/positions/testdata/sheets/" + topic + ".txt")
+		cases, err := os.ReadFile("../../../../sim/mediation/positions/testdata/sheets/" + topic + ".txt")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/web/editor"
 	"github.com/parley-sim/parley/scenarios"
-	"github.com/parley-sim/parley/sim/analyst/positions"
+	"github.com/parley-sim/parley/sim/mediation/positions"
 )
 
 // importAll returns all that an import gives: the scenario and what is said about it, or the error.

@@ -6,12 +6,12 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/analyst/positions"
-	"github.com/parley-sim/parley/sim/analyst/remarks"
+	"github.com/parley-sim/parley/sim/mediation/positions"
+	"github.com/parley-sim/parley/sim/mediation/remarks"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // date writes the title and the date of the sheet into the scenario. The former date goes with the former title.

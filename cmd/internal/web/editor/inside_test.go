@@ -7,7 +7,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
 )
 
 // Verdict parses and plays a file anew. It says what a mark says about a plan, and whether the run

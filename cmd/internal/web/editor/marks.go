@@ -8,14 +8,14 @@ import (
 	"strconv"
 
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
 	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
 	"github.com/parley-sim/parley/sim/policy"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Tries says how the vote would end if one term of the text had another value. It has the result

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 // The page offers no press that the open exercise would refuse. For the values of a text, see

@@ -6,7 +6,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/analyst/briefing"
+	"github.com/parley-sim/parley/sim/mediation/briefing"
 )
 
 // hasOnlyPositions reports whether a file is only a table of positions, as a sheet gives it: papers

@@ -7,15 +7,15 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/analyst/briefing"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
-	"github.com/parley-sim/parley/sim/analyst/matrix"
+	"github.com/parley-sim/parley/sim/mediation/briefing"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
+	"github.com/parley-sim/parley/sim/mediation/matrix"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // drafts is a plan and its rivals at the end of a conference, as articles by parties.

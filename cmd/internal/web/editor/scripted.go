@@ -5,7 +5,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/analyst/briefing"
+	"github.com/parley-sim/parley/sim/mediation/briefing"
 )
 
 var votingVerbs = []terms.Verb{terms.VerbConsent, terms.VerbObject, terms.VerbVeto, terms.VerbAbstain}

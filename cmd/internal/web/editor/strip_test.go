@@ -12,8 +12,8 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/analysis/faultfile"
 	"github.com/parley-sim/parley/sim/explain/account"
-	"github.com/parley-sim/parley/sim/explain/faultfile"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 

@@ -8,13 +8,13 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/edit"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
+	"github.com/parley-sim/parley/scenarios/exercises"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
 )
 
 // While an exercise is open, each question comes with the student's work. The engine then keeps

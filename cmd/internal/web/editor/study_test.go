@@ -9,8 +9,8 @@ import (
 	"testing/fstest"
 	"time"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 // TestExerciseIsNotSolved checks that exercise 9 shows the way to a deal only after the last hint,

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/teaching/exercises"
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/exercises"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/explain/faultfile"
+	"github.com/parley-sim/parley/sim/analysis/faultfile"
 )
 
 // This file tells which gestures an exercise offers. Outside of one, all are offered.

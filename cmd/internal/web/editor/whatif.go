@@ -9,11 +9,11 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/analysis/faultfile"
 	"github.com/parley-sim/parley/sim/explain/account"
-	"github.com/parley-sim/parley/sim/explain/faultfile"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // gesture is a [faultfile.Gesture] as the page sends it, with times in seconds since the start.

@@ -17,8 +17,8 @@ import (
 	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/analyst/feasible"
-	"github.com/parley-sim/parley/sim/explain/faultfile"
+	"github.com/parley-sim/parley/sim/analysis/faultfile"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
 )
 
 // A tabled paper never changes. What the page tries goes into a working text: a plan that is based

@@ -29,8 +29,8 @@ import (
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/support/advice"
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // The server asks the capitals for their state, again and again.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/analyst/tabled"
+	"github.com/parley-sim/parley/sim/mediation/tabled"
 	"github.com/parley-sim/parley/sim/trace"
 )
 

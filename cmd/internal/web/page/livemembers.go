@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // expelledRole is the role of a node that no longer counts, whether it runs or not. See roleCode.

@@ -6,14 +6,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/network"
 )
 
 func playExercise(t *testing.T, folder, file string) *Run {
 	t.Helper()
-	text, err := os.ReadFile("../../teaching/exercises/" + folder + "/start/" + file)
+	text, err := os.ReadFile("../../../../scenarios/exercises/" + folder + "/start/" + file)
 	if err != nil {
 		t.Fatal(err)
 	}

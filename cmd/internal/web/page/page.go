@@ -27,7 +27,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/web/htmlfile"
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
-	"github.com/parley-sim/parley/sim/analyst/tabled"
+	"github.com/parley-sim/parley/sim/mediation/tabled"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/trace"

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // piece is a time in which a row under a plan's bar says one thing.

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 	"github.com/parley-sim/parley/sim/network"
 )
 
@@ -173,7 +173,7 @@ func TestViewsAreLegible(t *testing.T) {
 
 // TestLateCommitIsTold checks that an entry which waited in two logs does not read as recorded at once.
 func TestLateCommitIsTold(t *testing.T) {
-	text, err := os.ReadFile("../../teaching/exercises/19-the-old-leaders-tail/solution/tail.yaml")
+	text, err := os.ReadFile("../../../../scenarios/exercises/19-the-old-leaders-tail/solution/tail.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 )
 
 func TestManyCapitalsAreFolded(t *testing.T) {

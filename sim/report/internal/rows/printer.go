@@ -3,7 +3,7 @@ package rows
 import (
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/text"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // The widths that decide a layout.

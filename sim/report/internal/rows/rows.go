@@ -5,8 +5,8 @@ package rows
 import (
 	"fmt"
 
-	"github.com/parley-sim/parley/node/support/text"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // Kind says what a row is about.

@@ -3,7 +3,7 @@ package web_test
 import (
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 )
 
 // TestViewsAreLegible looks at the views that the pages of a class share with other pages.

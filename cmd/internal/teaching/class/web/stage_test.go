@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/cmd/internal/teaching/class/web"
-	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 

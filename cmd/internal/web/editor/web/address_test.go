@@ -3,7 +3,7 @@ package web_test
 import (
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 )
 
 // enterLate gives the page a function that enters an address. Before the event arrives, the function

@@ -9,7 +9,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 	"github.com/parley-sim/parley/scenarios"
 )
 
@@ -50,7 +50,7 @@ func TestLongTextByKeys(t *testing.T) {
 // TestSheetToBriefing pastes positions, finds a text that all accept, and opens the briefing for
 // one party.
 func TestSheetToBriefing(t *testing.T) {
-	sheet, err := os.ReadFile("../../../../../sim/analyst/positions/testdata/positions.csv")
+	sheet, err := os.ReadFile("../../../../../sim/mediation/positions/testdata/positions.csv")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/chromedp/cdproto/input"
 
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
-	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 )

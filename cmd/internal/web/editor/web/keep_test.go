@@ -3,7 +3,7 @@ package web_test
 import (
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 )
 
 // TestTabsLoseNothing lets three tabs change, open and forget files and work on exercises, in a

@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 	"github.com/parley-sim/parley/scenarios"
 )
 
@@ -12,7 +12,7 @@ import (
 // styles must not reach into them. At 1440 pixels, the editor is open beside them.
 func TestViewsAreLegible(t *testing.T) {
 	for _, file := range []string{"05-the-minority-that-kept-talking/start/sides.yaml", "17-six-parties-bargain/solution/valley.yaml"} {
-		text, err := os.ReadFile("../../../teaching/exercises/" + file)
+		text, err := os.ReadFile("../../../../../scenarios/exercises/" + file)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 )
 
 // openWithoutFile opens a page that takes other scenarios, as parley.html does, but needs no WebAssembly.

@@ -11,7 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/parley-sim/parley/cmd/internal/teaching/stage"
-	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 	"github.com/parley-sim/parley/cmd/internal/web/editor/web"
 	"github.com/parley-sim/parley/cmd/internal/web/live"
 	"github.com/parley-sim/parley/sim/simtest/depth"

@@ -12,7 +12,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"github.com/parley-sim/parley/cmd/internal/web/browser"
+	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 	"github.com/parley-sim/parley/cmd/internal/web/editor"
 	"github.com/parley-sim/parley/cmd/internal/web/editor/web"
 	"github.com/parley-sim/parley/cmd/internal/web/live"

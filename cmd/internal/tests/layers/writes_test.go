@@ -1,0 +1,55 @@
+package layers
+
+import (
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// directWrites has the calls below cmd/internal that can replace a file without package console, and why each is safe.
+var directWrites = map[string]string{
+	"commands/admincmd/backup.go textfile.Replace":      "the file is claimed",
+	"commands/admincmd/backup.go os.Rename":             "it keeps the old backup under a new name",
+	"commands/playcmd/play.go textfile.Replace":         "play has created the file, and nobody has changed it",
+	"commands/playcmd/play_watch.go os.WriteFile":       "the folder is temporary",
+	"commands/scenariocmd/sweep_results.go os.OpenFile": "--resume appends to the results of the same sweep",
+	"cluster/launch/founding.go identity.WriteFile":     "the file is new or claimed",
+	"cluster/launch/log_level.go os.WriteFile":          "the file is the node's own, and a damaged one gives the default",
+	"cluster/notes/notes.go os.OpenFile":                "it appends",
+	"cluster/notes/read.go os.OpenFile":                 "it appends",
+}
+
+var writingCall = regexp.MustCompile(
+	`\b(os\.(WriteFile|Create|OpenFile|OpenRoot|Truncate|Rename)|(identity|ioutil)\.WriteFile|textfile\.Replace)\b`)
+
+func TestCommandsDoNotWriteFilesDirectly(t *testing.T) {
+	t.Parallel()
+	sources, unused := os.DirFS("../.."), maps.Clone(directWrites)
+	err := fs.WalkDir(sources, ".", func(name string, _ fs.DirEntry, err error) error {
+		if slices.Contains([]string{"cli/console", "tests"}, name) {
+			return fs.SkipDir
+		}
+		if err != nil || path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
+			return err
+		}
+		source, err := fs.ReadFile(sources, name)
+		for _, call := range writingCall.FindAllString(string(source), -1) {
+			if unused[name+" "+call] == "" {
+				t.Errorf("%s calls %s: use console.WriteNew, or Env.Reserve and then Env.WriteFile", name, call)
+			}
+			delete(unused, name+" "+call) // an exception covers one call
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for call := range unused {
+		t.Errorf("directWrites lists %s, which no longer exists", call)
+	}
+}

@@ -1,0 +1,103 @@
+// Package releases tests that what a release stored and offered keeps working. It builds each
+// release from the history, so it needs git and runs only with `make releases`.
+package releases
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/sim/simtest/depth"
+)
+
+func TestReleases(t *testing.T) {
+	if os.Getenv("PARLEY_RELEASES") == "" {
+		t.Skip("NOT RUN: the comparison with the releases (make releases)")
+	}
+	for _, name := range []string{"AS", "DATA", "API", "IDENTITY", "CONTEXT"} {
+		t.Setenv("PARLEY_"+name, "")
+	}
+	checkout, err := filepath.Abs("../../../..")
+	check(t, err)
+	present := build(t, checkout)
+	t.Cleanup(func() { t.Logf("the present program has played %d scenarios", timesAsked(present, "run")) })
+	release := func(t *testing.T, commit string) version {
+		return once("release "+commit, func() version { return cachedRelease(t, checkout, commit) })
+	}
+	all := lines(t, "testdata/releases.txt")
+	latest, _, _ := strings.Cut(all[len(all)-1], " ")
+	if depth.IsFull() {
+		t.Run("mixed", func(t *testing.T) {
+			testMixed(t, release(t, "e3f340bc"), release(t, "bbdb4205"), release(t, "b59976a7"), release(t, latest), present)
+		})
+		t.Run("skipped", func(t *testing.T) { testSkipped(t, release(t, "610a736b"), present) })
+		t.Run("agenda", func(t *testing.T) { testOpenAgenda(t, release(t, "b58faad0"), present) })
+		t.Run("replacement", func(t *testing.T) { testReplacement(t, release(t, "84f79736"), present) })
+	} else {
+		all = all[len(all)-1:]
+		t.Run("mixed", func(t *testing.T) { testMixedWithLatest(t, release(t, latest), present) })
+	}
+	t.Run("voters", func(t *testing.T) { testVoters(t, release(t, "271806c2"), present) })
+	t.Run("long record", func(t *testing.T) { testLongRecord(t, release(t, "b88ef008"), present) })
+	for _, line := range all {
+		commit, promise, _ := strings.Cut(line, " ")
+		t.Run(commit, func(t *testing.T) {
+			t.Parallel()
+			t.Run("stored data", func(t *testing.T) { testStoredData(t, release(t, commit), present) })
+			if promise == "programs" {
+				t.Run("programs", func(t *testing.T) { testPrograms(t, commit, release(t, commit), present, commit == latest) })
+			}
+		})
+	}
+}
+
+func build(t *testing.T, source string) version {
+	t.Helper()
+	v := version{source: source, program: filepath.Join(t.TempDir(), "parley")}
+	v.inSource(t, "go", "build", "-o", v.program, "./cmd/parley")
+	return v
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// lines returns the lines of a file that are neither empty nor comments.
+func lines(t *testing.T, file string) []string {
+	t.Helper()
+	b, err := os.ReadFile(file)
+	check(t, err)
+	return slices.DeleteFunc(strings.Split(strings.ReplaceAll(string(b), "\r", ""), "\n"), func(l string) bool { return l == "" || l[0] == '#' })
+}
+
+// differences lists the values of a release that are gone or different now. Keys may be added, and
+// the values of the free keys may change.
+func differences(was, is any, at string, free []string) (all []string) {
+	oldKeys, wasObject := was.(map[string]any)
+	newKeys, isObject := is.(map[string]any)
+	oldItems, wasList := was.([]any)
+	newItems, isList := is.([]any)
+	switch _, wasNumber := was.(float64); {
+	case wasObject && isObject:
+		for key, v := range oldKeys {
+			if !slices.Contains(free, key) {
+				all = append(all, differences(v, newKeys[key], at+"."+key, free)...)
+			}
+		}
+	case wasList && isList && len(oldItems) == len(newItems):
+		for i, v := range oldItems {
+			all = append(all, differences(v, newItems[i], fmt.Sprintf("%s[%d]", at, i), free)...)
+		}
+	case wasNumber && isList && strings.HasSuffix(at, ".violations"): // the first release only counts them
+		return differences(was, float64(len(newItems)), at, free)
+	case wasObject || wasList || was != is:
+		return []string{fmt.Sprintf("%s was %.60s, and is %.60s", at, fmt.Sprint(was), fmt.Sprint(is))}
+	}
+	return all
+}

@@ -1,0 +1,135 @@
+package briefing
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
+	"github.com/parley-sim/parley/sim/mediation/positions"
+	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/text"
+)
+
+// Spreadsheet is the positions of a scenario, and what their sender should know first.
+type Spreadsheet struct {
+	*positions.Sheet
+	Notes []string
+	Rows  []string // see [Briefing]
+	Words []string
+	Texts []string
+
+	LeftOut []string // of the mediator's sheet: the names of the capitals that have limits, but no vote and so no column
+}
+
+// Sheet returns the positions of a scenario as a sheet. Of the options, only Reader and Without count.
+func Sheet(ctx context.Context, s *model.Scenario, o Options) (*Spreadsheet, error) {
+	if o.Reader == "" {
+		x, err := sheetOf(s, nil)
+		if err == nil {
+			x.LeftOut = leftOutOf(s, x.Sheet)
+		}
+		return x, err
+	}
+	cut, err := leaveOut(s, Options{Reader: o.Reader, Without: o.Without})
+	if err != nil {
+		return nil, err
+	}
+	versions, err := playFor(ctx, cut.Scenario, o.Reader, false)
+	if err != nil {
+		return nil, err
+	}
+	t := talksFor(cut.Scenario, o.Reader, versions) // with the ids of the file, into which the sheet returns
+	if isForClass(s) {
+		s = t.book.File
+	} else if s = t.forSheet(); len(s.Plans) == 0 {
+		return nil, errors.New("no plan has been proposed, and a redacted copy contains only values from proposed plans")
+	}
+	parties := []string{o.Reader}
+	if o.Reader == model.Everyone {
+		parties = []string{}
+	}
+	x, err := sheetOf(s, parties)
+	if err != nil {
+		return nil, err
+	}
+	sent := *versions[0]
+	sent.Scenario = s
+	list := outgoing(cut.Scenario, &sent)
+	x.Texts, x.Rows, x.Words, x.Notes = list.Texts, list.Rows, list.Words, append(list.Notes, x.Notes...)
+	for _, title := range x.TitlesWithIDs() {
+		x.Texts = append(x.Texts, "Ids were added to these duplicate titles: "+title)
+	}
+	return x, cut.check(s.Charter.Terms)
+}
+
+// sheetOf returns a sheet with a note on what it cannot hold. For parties, see [positions.Of].
+func sheetOf(s *model.Scenario, parties []string) (*Spreadsheet, error) {
+	sh := positions.Of(s, parties)
+	if len(sh.Articles) == 0 {
+		return nil, errors.New("the scenario has no term with values to choose from, so a spreadsheet would be empty")
+	}
+	note := "A sheet cannot represent " + text.Join(BeyondSheet(s, sh),
+		"or") + ". These are kept if you import the sheet back into its scenario."
+	return &Spreadsheet{Sheet: sh, Notes: []string{note}}, nil
+}
+
+// leftOutOf names the capitals that have limits or points, but no column in a sheet.
+func leftOutOf(s *model.Scenario, sh *positions.Sheet) []string {
+	var ids []string
+	for _, p := range s.Parties {
+		hasLimits := p.Policy != nil && len(p.Policy.RedLines)+len(p.Policy.Needs) > 0
+		hasPoints := len(p.Scores) > 0 || p.WalkAway != nil
+		if (hasLimits || hasPoints) && sh.Party(p.Capital) == nil {
+			ids = append(ids, p.Capital)
+		}
+	}
+	return each(feasible.Alphabetical(&s.Charter, ids), wording.WordsIn(s).Name)
+}
+
+// forSheet returns the scenario of a party's version, with the articles of its papers and their authors.
+func (t *Talks) forSheet() *model.Scenario {
+	isInPaper := func(term string) bool {
+		return slices.ContainsFunc(t.said.Versions, func(v *feasible.Version) bool { return feasible.ValueIn(v.Text, term) != nil })
+	}
+	s := new(*t.book.File)
+	s.Charter.Terms = filter(s.Charter.Terms, func(x terms.Term) bool { return isInPaper(x.ID) })
+	for _, p := range t.papers { // the sheet names the author of a paper from its proposal
+		s.Script = append(s.Script, model.Step{At: &model.Span{}, By: []string{p.by}, Move: &terms.Move{Verb: terms.VerbPropose, Plan: p.plan.ID}})
+	}
+	return s
+}
+
+// BeyondSheet names the parts of a scenario that its sheet does not hold.
+func BeyondSheet(s *model.Scenario, sh *positions.Sheet) (all []string) {
+	policyHas := func(is func(*model.Policy) bool) bool {
+		return slices.ContainsFunc(s.Parties, func(p model.Party) bool { return p.Policy != nil && is(p.Policy) })
+	}
+	add := func(what string, is bool) {
+		if is {
+			all = append(all, what)
+		}
+	}
+	add("limits across terms", policyHas(func(p *model.Policy) bool {
+		isAcross := func(limit []terms.Test) bool { return !positions.IsAbout(limit, limit[0].Term) }
+		isNoTrade := func(line []terms.Test) bool { return isAcross(line) && sh.TradeIn(line) == "" }
+		return slices.ContainsFunc(p.Needs, isAcross) || slices.ContainsFunc(p.RedLines, isNoTrade)
+	}))
+	add("limits on leaving a term out", policyHas(func(p *model.Policy) bool {
+		return slices.ContainsFunc(slices.Concat(slices.Concat(p.RedLines, p.Needs)...), func(t terms.Test) bool { return t.Op == terms.OpUnset })
+	}))
+	add("constraints between terms", len(s.Requirements) > 0)
+	add("terms without a list of values", len(sh.Articles) < len(s.Charter.Terms))
+	add("plans without terms", len(sh.Drafts) < len(s.Plans))
+	add("which points and walk-aways are unsure", policyHas(func(p *model.Policy) bool { return p.Unsure.WalkAway || len(p.Unsure.Scores) > 0 }))
+	add("obligations", slices.ContainsFunc(s.Plans, func(p model.Plan) bool { return len(p.Draft.Steps) > 0 }))
+	add("concessions and other policy settings",
+		policyHas(func(p *model.Policy) bool { return p.Concession != nil || p.Otherwise != model.AnswerConsent }))
+	add("unread words", len(s.Unread) > 0)
+	refers := slices.ContainsFunc(s.Parties, func(p model.Party) bool { return len(p.Refers) > 0 })
+	add("which rows a redacted copy leaves out", len(s.Withheld)+len(s.NotWithheld) > 0 || refers)
+	add("briefs", slices.ContainsFunc(s.Parties, func(p model.Party) bool { return p.Brief != "" }))
+	return append(all, "the voting rule", "dates", "the script")
+}

@@ -1,0 +1,69 @@
+package positions
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/mediation/matrix"
+)
+
+// IDs makes ids from titles, each only once.
+type IDs map[string]bool
+
+// New returns an id for a title. The fallback is for a title without letters.
+func (taken IDs) New(title, fallback string) string {
+	const longest = 40 // bytes
+	id := ""
+	for _, word := range strings.FieldsFunc(strings.ToLower(title), func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.Nd) }) {
+		if id != "" && len(id)+len(word) >= longest {
+			break
+		}
+		id = strings.TrimPrefix(id+"-"+strings.ToValidUTF8(word[:min(len(word), longest)], ""), "-")
+	}
+	if id == "" {
+		id = fallback
+	} else if slices.Contains([]string{"null", "term", model.Everyone}, id) || strings.Trim(id, "0123456789") == "" {
+		id = fallback + "-" + id
+	}
+	for n, first := 2, id; taken[id]; n++ {
+		id = fmt.Sprintf("%s-%d", first, n)
+	}
+	taken[id] = true
+	return id
+}
+
+// name gives an id to everything that has none. It avoids the ids in taken.
+func (s *Sheet) name(taken IDs) {
+	give := func(id *string, title, fallback string) {
+		if *id == "" {
+			*id = taken.New(title, fallback)
+		}
+	}
+	for _, p := range s.Parties {
+		give(&p.ID, p.Name, "party")
+	}
+	for _, d := range s.Drafts {
+		if d.isAssumed { // other files can name it by the id that it had in Parley 0.4.0
+			give(&d.ID, paperOf(d.By), "draft")
+		}
+		give(&d.ID, d.Title, "draft")
+	}
+	for _, a := range s.Articles {
+		_, heading := matrix.Split(&a.Term)
+		give(&a.ID, heading, "article")
+		values := IDs{}
+		for _, row := range a.Rows {
+			values[strings.Trim(row.Value, `"`)] = true
+		}
+		for i := range a.Rows {
+			if row := &a.Rows[i]; row.Value == "" && a.Kind == terms.KindChoice {
+				row.Value = scenarios.WriteText(values.New(row.Label, "value"))
+			}
+		}
+	}
+}

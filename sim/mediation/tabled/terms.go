@@ -1,0 +1,173 @@
+package tabled
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/parley-sim/parley/node/support/textfile"
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/text"
+)
+
+// cutTerms leaves the articles that the version refers to.
+func (t *Table) cutTerms(s *model.Scenario) {
+	whole, taken, untabled := s.Charter.Terms, ids{}, 0
+	for _, x := range whole {
+		taken[x.ID] = t.shown.has(name{term: x.ID})
+	}
+	for _, p := range s.Plans { // a step cannot have the id of a term
+		for _, step := range p.Draft.Steps {
+			taken[step.ID] = true
+		}
+	}
+	s.Charter.Terms = nil
+	for _, x := range whole {
+		article := name{term: x.ID}
+		if !t.needed.has(article) {
+			continue
+		}
+		neutralOptions := t.cutOptions(&x)
+		t.cutRange(&x)
+		x.Durations = slices.DeleteFunc(slices.Clone(x.Durations), func(d terms.Duration) bool { return !t.needed.has(nameOf(x.ID, terms.Span(d))) })
+		if t.shown.has(article) {
+			x.ID = taken.shown(x.ID, x.Title)
+		} else {
+			untabled++
+			why := t.whyUnnamed(article)
+			x.Title, x.Unit = neutralTitle(why, "article", untabled), ""
+			x.ID = taken.free(fmt.Sprint(why, "-", untabled))
+			t.neutral.put(name{term: x.ID})
+		}
+		for _, option := range neutralOptions {
+			t.neutral.put(name{x.ID, option})
+		}
+		t.ids[article] = x.ID
+		s.Charter.Terms, t.terms = append(s.Charter.Terms, x), append(t.terms, withTwoOptions(x))
+	}
+}
+
+// cutOptions leaves the options that the version refers to. They stand in the order in which it meets
+// them, since that of the file can come from the columns of others. Those without a name come last,
+// and it returns their new ids.
+func (t *Table) cutOptions(x *terms.Term) (neutral []string) {
+	whole, taken := *x, ids{}
+	var named, unnamed []string
+	for _, option := range whole.Options {
+		switch value := (name{x.ID, option}); {
+		case t.shown.has(value):
+			named, taken[option] = append(named, option), true
+		case t.needed.has(value):
+			unnamed = append(unnamed, option)
+		}
+	}
+	asMet := func(a, b string) int { return t.needed[name{x.ID, a}] - t.needed[name{x.ID, b}] }
+	slices.SortFunc(unnamed, asMet)
+	slices.SortFunc(named, asMet)
+	x.Options, x.Titles = nil, nil
+	for i, option := range slices.Concat(named, unnamed) {
+		title := whole.Label(terms.Choice(option))
+		for _, own := range t.own.Written[x.ID] {
+			if isSpelling(own, title) && !t.isKeptOut(x.ID) {
+				title = own
+			}
+		}
+		id := ""
+		if n := i + 1 - len(named); n > 0 {
+			why := t.whyUnnamed(name{x.ID, option})
+			id, title = taken.free(fmt.Sprint(why, "-", n)), neutralTitle(why, "value", n)
+		} else {
+			id = taken.shown(option, title)
+		}
+		t.ids[name{x.ID, option}] = id
+		x.Options, x.Titles = append(x.Options, id), append(x.Titles, title)
+	}
+	if slices.Equal(x.Options, x.Titles) {
+		x.Titles = nil
+	}
+	return x.Options[len(named):]
+}
+
+// isSpelling reports whether an import takes two cells for one value, which it then spells as the first does.
+func isSpelling(a, b string) bool {
+	plain := func(s string) string { return norm.NFC.String(text.OneLine(textfile.Plain(s))) }
+	return strings.EqualFold(plain(a), plain(b))
+}
+
+// dropUnits takes the unit from a range that is not tabled, if only the cells of others have given it that:
+// it can be any words that follow a number. Call it before the reader's position is shown.
+func (t *Table) dropUnits(s *model.Scenario) {
+	s.Charter.Terms = each(s.Charter.Terms, func(x terms.Term) terms.Term {
+		article := name{term: x.ID}
+		isOfOthers := t.written.has(article) && !t.shown.has(article) && !hasUnit(t.own, &x)
+		if isOfOthers || slices.Contains(t.private.units, x.ID) {
+			x.Unit = ""
+		}
+		return x
+	})
+}
+
+// hasUnit reports whether a party's own cells have the unit of a range.
+func hasUnit(p model.Party, x *terms.Term) bool {
+	cells := strings.ToLower(strings.Join(p.Written[x.ID], " "))
+	return strings.Contains(cells, strings.TrimSuffix(strings.ToLower(x.Unit), "s"))
+}
+
+// cutWords leaves a party the words for the numbers of the reader's position.
+func (t *Table) cutWords(p model.Party) model.Party {
+	written := p.Written
+	p.Written, p.Refers = nil, nil
+	for _, x := range t.position {
+		if words := written[x.Term]; words != nil && x.Value.Kind == terms.KindQuantity {
+			if p.Written == nil {
+				p.Written = map[string][]string{}
+			}
+			p.Written[t.Term(x.Term)] = words
+		}
+	}
+	return p
+}
+
+// cutRange makes a range of the numbers that the version has: from 0 to the power of ten above them.
+// The ends in the file can come from the numbers of others. [Texts.AddDomains] lists what stays.
+func (t *Table) cutRange(x *terms.Term) {
+	if x.Kind != terms.KindQuantity {
+		return
+	}
+	if keepsEnds(x, each(t.moves, func(m takenMove) terms.Move { return m.Move })) {
+		return
+	}
+	numbers, step := append(t.numbers[x.ID], 0), max(x.Step, 1)
+	low := terms.Number(0)
+	if least := slices.Min(numbers); least < 0 {
+		low = -powerAbove(-least)
+	}
+	x.Min = low + ((x.Min-low)%step+step)%step // the steps stay where they are
+	x.Max = powerAbove(max(slices.Max(numbers), x.Min))
+}
+
+// powerAbove returns the least power of ten above n, from 10, or n if a range cannot reach so far.
+func powerAbove(n terms.Number) terms.Number {
+	const far = 1e12 * terms.One
+	power := 10 * terms.One
+	for power <= n && power < far {
+		power *= 10
+	}
+	return max(power, n)
+}
+
+// withTwoOptions returns a term for the record, in which a choice must have two options or more.
+func withTwoOptions(x terms.Term) terms.Term {
+	taken := ids{}
+	for _, option := range x.Options {
+		taken[option] = true
+	}
+	for x.Kind == terms.KindChoice && len(x.Options) < 2 {
+		titles := each(x.Options, func(o string) string { return x.Label(terms.Choice(o)) })
+		x.Options, x.Titles = append(slices.Clip(x.Options), taken.free("untabled")), append(titles, "Untabled value")
+	}
+	return x
+}
