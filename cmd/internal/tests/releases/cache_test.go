@@ -17,6 +17,8 @@ import (
 // A release never changes, so its source, program and answers stay in the user's cache folder. What the
 // present program answers is kept only in memory.
 
+const module = "github.com/parley-sim/parley"
+
 // unoptimised halves the time to compile a release. Libraries are left out: they are compiled already.
 const unoptimised = "'-gcflags=" + module + "/...=-N -l -dwarf=false'"
 
@@ -55,7 +57,7 @@ func exists(path string) bool {
 }
 
 // cachedAnswers calls ask only if the release has not answered these questions before.
-func cachedAnswers(t *testing.T, release version, ask func() answers) (a answers) {
+func cachedAnswers(t *testing.T, release version, ask func() offer) (a offer) {
 	t.Helper()
 	file := filepath.Join(filepath.Dir(release.program), "answers-"+questions(t)+".json")
 	if stored, err := os.ReadFile(file); err == nil && json.Unmarshal(stored, &a) == nil {
@@ -92,9 +94,9 @@ func TestOnlyChangedQuestionsAreAskedAgain(t *testing.T) {
 	t.Chdir(folder)
 	release := version{program: filepath.Join(folder, "parley")}
 	asks := func() (asked bool) {
-		cachedAnswers(t, release, func() answers {
+		cachedAnswers(t, release, func() offer {
 			asked = true
-			return answers{}
+			return offer{}
 		})
 		return asked
 	}

@@ -1,7 +1,6 @@
 package releases
 
 import (
-	"fmt"
 	"maps"
 	"path/filepath"
 	"regexp"
@@ -10,14 +9,10 @@ import (
 	"testing"
 )
 
-func testPrograms(t *testing.T, commit string, release, present version, isLatest bool) {
-	then := cachedAnswers(t, release, func() answers { return answersOf(t, release, release) })
-	now := answersOf(t, present, release)
-	was, is := then.Offer, now.Offer
-	broken, added := apiChanges(then.GoAPI, now.GoAPI)
-	if isLatest {
-		printNewNames(commit, namesIn(added))
-	}
+func testPrograms(t *testing.T, commit string, release, present version) {
+	was := cachedAnswers(t, release, func() offer { return answersOf(t, release, release) })
+	is := answersOf(t, present, release)
+	var broken []string
 	for _, line := range slices.Sorted(maps.Keys(was)) {
 		if !is[line] {
 			broken = append(broken, line)
@@ -56,9 +51,4 @@ func wasChance(t *testing.T, release version, line string) bool {
 	again := offer{}
 	again.addRun(t, name, out, status)
 	return !again[line]
-}
-
-// printNewNames lets a maintainer decide on each name before a release makes it permanent.
-func printNewNames(release string, added []string) {
-	fmt.Printf("Exported since release %s (%d):\n%s\n", release, len(added), strings.Join(added, "\n"))
 }

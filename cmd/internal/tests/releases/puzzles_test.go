@@ -3,15 +3,16 @@ package releases
 import (
 	"net/http"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
 
-// hasProgressFile reports whether a release has a file in package progress, which has had two places.
+// hasProgressFile reports whether a release has a file in package progress, which has had three places.
 func hasProgressFile(release user, name string) bool {
-	internal := filepath.Join(release.source, "sim/internal")
-	return exists(filepath.Join(internal, "progress", name)) || exists(filepath.Join(internal, "teaching/progress", name)) ||
-		exists(filepath.Join(release.source, "cmd/internal/teaching/progress", name))
+	return slices.ContainsFunc([]string{"sim/internal", "sim/internal/teaching", "cmd/internal/teaching"}, func(parent string) bool {
+		return exists(filepath.Join(release.source, parent, "progress", name))
+	})
 }
 
 // testPuzzles solves a puzzle in a release. Today's program must show the same progress, and give the same points.

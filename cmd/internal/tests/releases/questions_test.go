@@ -20,29 +20,33 @@ type offer map[string]bool
 
 func (o offer) add(format string, args ...any) { o[fmt.Sprintf(format, args...)] = true }
 
-// answers are all that a release has offered to programs.
-type answers struct {
-	Offer offer
-	GoAPI goAPI
-}
-
 // answersOf asks a version what it offers, also for the scenario files of a release.
-func answersOf(t *testing.T, v, release version) answers {
+func answersOf(t *testing.T, v, release version) offer {
 	u := newUser(t, v)
-	a := once("answers of "+v.program, func() answers {
+	o := maps.Clone(once("answers of "+v.program, func() offer {
 		o := offer{}
 		o.addCommands(u)
 		o.addExports(u)
 		o.addImports(u)
 		o.addCluster(u)
-		return answers{o, readGoAPI(t, v.source)}
-	})
+		return o
+	}))
 	library := filepath.Join(release.source, "scenarios")
-	a.Offer = maps.Clone(a.Offer)
-	a.Offer.addScenarios(u, library)
-	a.Offer.addAnalyses(u, library)
-	a.Offer.addAnswers(u, library)
-	return a
+	o.addScenarios(u, library)
+	o.addAnalyses(u, library)
+	o.addAnswers(u, library)
+	return o
+}
+
+// mainScenarios returns the files of talks and votes that match a pattern. Up to 0.20.0, these had no folders of their own.
+func mainScenarios(t *testing.T, library, pattern string) (files []string) {
+	t.Helper()
+	for _, folder := range []string{".", "talks", "votes"} {
+		found, err := filepath.Glob(filepath.Join(library, folder, pattern))
+		check(t, err)
+		files = append(files, found...)
+	}
+	return files
 }
 
 // addCommands adds all commands with their flags.
@@ -129,7 +133,7 @@ func (o offer) addAnalyses(u user, library string) {
 	} {
 		args := append(strings.Fields(command), "--json")
 		if strings.HasSuffix(args[1], ".yaml") {
-			args[1] = filepath.Join(library, args[1])
+			args[1] = append(mainScenarios(u.t, library, args[1]), args[1])[0] // an early release may lack the file
 		}
 		out, status := u.ask(args...)
 		o.add("parley %s --json has the status %d", command, status)
@@ -140,8 +144,7 @@ func (o offer) addAnalyses(u user, library string) {
 // addAnswers adds whether `analyze` finds that a text can pass, and the first way to one, if the
 // version gives these answers.
 func (o offer) addAnswers(u user, library string) {
-	files, err := filepath.Glob(filepath.Join(library, "*.yaml"))
-	check(u.t, err)
+	files := mainScenarios(u.t, library, "*.yaml")
 	objected, err := filepath.Abs("testdata/objected.yaml")
 	check(u.t, err)
 	for _, file := range append(files, objected) {

@@ -40,6 +40,7 @@ func TestReleases(t *testing.T) {
 		all = all[len(all)-1:]
 		t.Run("mixed", func(t *testing.T) { testMixedWithLatest(t, release(t, latest), present) })
 	}
+	t.Run("documented Go", func(t *testing.T) { testDocumentedGo(t, release(t, latest), present) })
 	t.Run("voters", func(t *testing.T) { testVoters(t, release(t, "271806c2"), present) })
 	t.Run("long record", func(t *testing.T) { testLongRecord(t, release(t, "b88ef008"), present) })
 	for _, line := range all {
@@ -48,7 +49,7 @@ func TestReleases(t *testing.T) {
 			t.Parallel()
 			t.Run("stored data", func(t *testing.T) { testStoredData(t, release(t, commit), present) })
 			if promise == "programs" {
-				t.Run("programs", func(t *testing.T) { testPrograms(t, commit, release(t, commit), present, commit == latest) })
+				t.Run("programs", func(t *testing.T) { testPrograms(t, commit, release(t, commit), present) })
 			}
 		})
 	}
