@@ -6,7 +6,6 @@ import (
 	"os"
 	"path"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 )
@@ -22,6 +21,14 @@ var directWrites = map[string]string{
 	"cluster/launch/log_level.go os.WriteFile":          "the file is the node's own, and a damaged one gives the default",
 	"cluster/notes/notes.go os.OpenFile":                "it appends",
 	"cluster/notes/read.go os.OpenFile":                 "it appends",
+	"cluster/processes/folder.go os.WriteFile":          "the folder is new",
+	"teaching/class/files.go os.WriteFile":              "the class writes its own results, and BeforeReplace saves a table that may be edited",
+	"teaching/lesson/folder.go os.OpenFile":             "it fails if the file exists",
+	"teaching/lesson/folder.go os.Rename":               "it keeps the old exercise under an unused name",
+	"teaching/lesson/folder.go textfile.Replace":        "the file is the exercise's own progress",
+	"teaching/lesson/zips.go os.OpenRoot":               "the folder is temporary",
+	"web/live/editor.go os.OpenFile":                    "it only tests whether the file is writable",
+	"web/live/editor.go textfile.Replace":               "the user saves the file that the editor has opened",
 }
 
 var writingCall = regexp.MustCompile(
@@ -31,7 +38,7 @@ func TestCommandsDoNotWriteFilesDirectly(t *testing.T) {
 	t.Parallel()
 	sources, unused := os.DirFS("../.."), maps.Clone(directWrites)
 	err := fs.WalkDir(sources, ".", func(name string, _ fs.DirEntry, err error) error {
-		if slices.Contains([]string{"cli/console", "tests"}, name) {
+		if name == "cli/console" || name == "tests" {
 			return fs.SkipDir
 		}
 		if err != nil || path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
