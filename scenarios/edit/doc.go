@@ -1,3 +1,3 @@
 // Package edit changes the text of a scenario file, and keeps all other bytes.
-// This package serves the parley command. Use [github.com/parley-sim/parley/scenarios], which has each of these names.
+// This package serves the parley command. To read a scenario, use [github.com/parley-sim/parley/scenarios].
 package edit

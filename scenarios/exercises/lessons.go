@@ -1,6 +1,7 @@
 // Package exercises has the texts and files of the exercises: the questions, the files that a student
 // starts with, a solution, and typical wrong answers with the feedback for each. The package
 // cmd/internal/teaching/lesson grades the work of a student.
+// This package serves the parley command. To read a scenario, use [github.com/parley-sim/parley/scenarios].
 //
 // [All] returns the exercises of Parley, and [Load] reads a teacher's own. Each is a folder, which
 // has these files and folders:

@@ -1,6 +1,6 @@
 // Package lazy compiles a regular expression when it is first used. Compiling all of them at the
 // start would slow down every command, also those that read no scenario.
-// This package serves the parley command. To play a scenario, use [github.com/parley-sim/parley/sim].
+// This package serves the parley command. To read a scenario, use [github.com/parley-sim/parley/scenarios].
 package lazy
 
 import (
