@@ -195,7 +195,7 @@ func checkFaultHasRow(t *testing.T, run *Run) {
 	targets := regexp.MustCompile(`[A-Z]\w+('s)?|\b(nodes?|and|from|to|by)\b|\d\S*|\PL`)
 	for _, row := range rows {
 		if targets.ReplaceAllString(row[1], "") == "" {
-			t.Errorf("the row %q does not say what happens: add words to package faultwords", row[0])
+			t.Errorf("the row %q does not say what happens: add words to package wording", row[0])
 		}
 	}
 }
