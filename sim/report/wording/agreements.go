@@ -264,7 +264,7 @@ func (w Words) violations(a *terms.Agreement) []string {
 			state += " yet"
 		}
 		if len(r.Objected) > 0 {
-			state += ", and " + w.DoAmid(r.Objected, "disputes", "dispute") + " it"
+			state += ", and " + w.doAmid(r.Objected, "disputes", "dispute") + " it"
 		}
 		if r.Denied != 0 {
 			state += ". " + w.Do([]string{r.Against}, "denies", "deny") + " it"
@@ -420,7 +420,7 @@ func (w Words) undoneState(x *terms.StepView, a *terms.Agreement, over bool) str
 	case a.Status == terms.Awaiting:
 		return "not due until the agreement is in force"
 	case !slices.Contains(a.Bound, x.By):
-		return "not due until " + w.DoAmid([]string{x.By}, "is", "are") + " bound"
+		return "not due until " + w.doAmid([]string{x.By}, "is", "are") + " bound"
 	}
 	return "not due yet"
 }

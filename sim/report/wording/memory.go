@@ -73,7 +73,7 @@ func (w Words) Follow(it *sim.Item) {
 
 // TakeMove learns from a move that was not refused.
 func (w Words) TakeMove(m *terms.Move) {
-	w.Learn(m)
+	w.learn(m)
 	switch m.Verb {
 	case terms.VerbPropose:
 		if m.Draft != nil {

@@ -49,8 +49,8 @@ func (w Words) ListAll(ids []string) string {
 // Amid is like [Words.ListAll], inside a sentence: "by the government", not "by The government".
 func (w Words) Amid(ids []string) string { return text.Join(Each(ids, w.NameAmid), "and") }
 
-// DoAmid is like [Words.Do], and WhoseAmid like [Words.Whose], inside a sentence.
-func (w Words) DoAmid(capitals []string, one, many string) string {
+// doAmid is like [Words.Do], and WhoseAmid like [Words.Whose], inside a sentence.
+func (w Words) doAmid(capitals []string, one, many string) string {
 	if w.Are(capitals) == "are" {
 		one = many
 	}

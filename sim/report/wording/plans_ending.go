@@ -52,9 +52,9 @@ func FailedRequirement(v *terms.PlanView, all []terms.PlanView) *terms.PlanView 
 	return nil
 }
 
-// State describes the present state of a plan in one line. It returns the state in capital letters,
+// state describes the present state of a plan in one line. It returns the state in capital letters,
 // the rest of the line, and the line's style.
-func (w Words) State(v *terms.PlanView) (state, rest string, look text.Look) {
+func (w Words) state(v *terms.PlanView) (state, rest string, look text.Look) {
 	a := v.Agreement
 	switch {
 	case v.Version == 0:
@@ -88,7 +88,7 @@ func (w Words) State(v *terms.PlanView) (state, rest string, look text.Look) {
 	return strings.ToUpper(string(a.Status)), " on " + w.Since(a.Until), text.Unsure
 }
 
-// OwnState is like [Words.State], for a plan of the record that the Words have taken. It does not say that an
+// OwnState is like [Words.state], for a plan of the record that the Words have taken. It does not say that an
 // agreement waits for what cannot come. Like [Words.Book], it is for Parley's own packages.
 func (w Words) OwnState(v *terms.PlanView) (state, rest string, look text.Look) {
 	return w.StateOf(&account.Plan{View: v, Obstacle: w.Book.Obstacle(v), Absence: w.Book.Absence(v)})
@@ -102,14 +102,14 @@ func (w Words) StateOf(p *account.Plan) (state, rest string, look text.Look) {
 	return "CANNOT START", " unless " + w.Condition(terms.Condition{All: p.View.Agreement.WaitsFor}), text.Bad
 }
 
-// RecordedState is like [Words.State], but does not call a vote open after its deadline. Scripts read its words.
+// RecordedState is like [Words.state], but does not call a vote open after its deadline. Scripts read its words.
 func (w Words) RecordedState(p *account.Plan) (state, rest string, look text.Look) {
 	v := p.View
 	if v.Version == 0 {
 		return strings.ToUpper(p.Absence.String()), "", text.Plain
 	}
 	if !p.Overdue {
-		return w.State(v)
+		return w.state(v)
 	}
 	rest = w.InStage(v.Procedure, v.Stage) + ": the deadline (" + w.Closing(v.Closes) +
 		") passed, but the nodes could not close the vote"
@@ -177,7 +177,7 @@ func (w Words) EndingOf(told *account.Plan, failed []string, shown []terms.PlanV
 	default:
 		counted := slices.DeleteFunc(slices.Clone(told.Present().Answers), func(a account.Answer) bool { return !a.IsMove() && slices.Contains(failed, a.Capital) })
 		p.Lines = slices.Concat(p.Lines, w.WhyNotAdopted(told, failed), w.SilenceLines(told), w.WaitLines(told, failed),
-			Details(AboutTally, w.Tally(counted)), w.textLines(v, shown))
+			Details(AboutTally, w.tally(counted)), w.textLines(v, shown))
 	}
 	switch fault := (Line{Text: w.Technical(told), Machine: true, Kind: AboutFault}); {
 	case fault.Text == "":
@@ -236,7 +236,7 @@ func (w Words) WhyNotAdopted(p *account.Plan, failed []string) []Line {
 			}
 		case r.Kind == terms.ReasonWindow:
 			if !w.InRows { // a row says how the vote closed
-				closed = append(closed, Line{Text: w.Reason(v.ID, &r), Kind: AboutRefusal})
+				closed = append(closed, Line{Text: w.Reason(v.ID, &r), Kind: aboutRefusal})
 			}
 			missing = append(missing, w.missing(p, Without(f.Absent, named), failed, ", either.")...)
 		case r.Facts != nil && r.Kind == terms.ReasonMissing && !f.Abstained:
@@ -251,7 +251,7 @@ func (w Words) WhyNotAdopted(p *account.Plan, failed []string) []Line {
 	}
 	var lines []Line
 	for _, s := range slices.Concat(refusals, answers, missing) {
-		lines = append(lines, Line{Text: s, Kind: AboutRefusal})
+		lines = append(lines, Line{Text: s, Kind: aboutRefusal})
 	}
 	return slices.Concat(lines, rule, closed)
 }
@@ -264,10 +264,10 @@ func (w Words) Refusals(p *account.Plan) []Line {
 	for _, l := range w.WhyNotAdopted(p, nil) {
 		byKind[l.Kind] = append(byKind[l.Kind], l)
 	}
-	if len(byKind[AboutRefusal]) > most {
+	if len(byKind[aboutRefusal]) > most {
 		return byKind[AboutRule]
 	}
-	return byKind[AboutRefusal]
+	return byKind[aboutRefusal]
 }
 
 // Without returns the ids that are not among the others.

@@ -31,8 +31,8 @@ func (w Words) compared(t terms.Test) string {
 var comparisons = map[terms.Op]string{terms.OpIn: "%s", terms.OpNot: "not %s", terms.OpLess: "less than %s", terms.OpMore: "more than %s",
 	terms.OpAtMost: "at most %s", terms.OpAtLeast: "at least %s", terms.OpSet: "settled", terms.OpUnset: "left out"}
 
-// Test writes a [terms.Test] as a clause: "“Who watches” is The UN or Harbour".
-func (w Words) Test(t terms.Test) string {
+// test writes a [terms.Test] as a clause: "“Who watches” is The UN or Harbour".
+func (w Words) test(t terms.Test) string {
 	if testsFlag(t) {
 		return "the plan " + w.planSays(t)
 	}
@@ -58,7 +58,7 @@ func (w Words) planSays(t terms.Test) string {
 }
 
 // Tests writes tests, joined by "and".
-func (w Words) Tests(all []terms.Test) string { return strings.Join(Each(all, w.Test), " and ") }
+func (w Words) Tests(all []terms.Test) string { return strings.Join(Each(all, w.test), " and ") }
 
 // Limit names a red line or a need: “Who watches: Harbour, together with Patrols: at least 4 boats”.
 func (w Words) Limit(tests []terms.Test) string { return text.Quoted(w.BareLimit(tests)) }
@@ -205,7 +205,7 @@ func (w Words) Condition(c terms.Condition) string {
 			clause += " to " + plan
 		}
 	case c.Test != nil:
-		if clause = w.Test(*c.Test); c.To != "" {
+		if clause = w.test(*c.Test); c.To != "" {
 			clause += " in " + plan
 		}
 	default:

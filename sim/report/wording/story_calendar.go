@@ -129,7 +129,7 @@ func (w Words) Requests(a *terms.Agreement) (lines []string) {
 		return Only(m.After != 0, " by "+Span(m.After))
 	}
 	if x := a.Extension; x != nil && isRequested(x) {
-		votes := strings.Join(w.Tally(w.Book.Extension(&x.Tally)), "; ")
+		votes := strings.Join(w.tally(w.Book.Extension(&x.Tally)), "; ")
 		if slices.ContainsFunc(x.Ends, func(e terms.NamedEnd) bool { return e.For != x.For }) {
 			ends := Each(x.Ends, func(e terms.NamedEnd) string { return w.Name(e.Capital) + longer(e.For, "until") })
 			lines = append(lines, "Votes on an extension: "+votes+

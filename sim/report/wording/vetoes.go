@@ -24,7 +24,7 @@ func VetoHolders(rule *terms.Rule) (all []string) {
 // for Parley's own packages.
 
 // VetoedBy continues the state of a rejected plan that a veto has stopped: ": VETOED by South".
-// It is no part of [Words.State], because JSON and the last line of a run keep the stored outcome.
+// It is no part of [Words.state], because JSON and the last line of a run keep the stored outcome.
 func (w Words) VetoedBy(p *account.Plan) string { return w.vetoedBy(p.View.Outcome, p.VetoedBy) }
 
 // VetoedAt is like [Words.VetoedBy], for the event that decides a plan.

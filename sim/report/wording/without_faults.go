@@ -22,12 +22,12 @@ var wouldHave = map[string]string{
 	"NEVER COMMITTED": "never have been committed",
 }
 
-// faultlessState is like [Words.State], for a plan in the run without faults.
+// faultlessState is like [Words.state], for a plan in the run without faults.
 func (w Words) faultlessState(v *terms.PlanView) (state, rest string) {
 	if v.Version == 0 {
 		return strings.ToUpper(w.Book.FaultlessAbsence(v.ID).String()), ""
 	}
-	state, rest, _ = w.State(v)
+	state, rest, _ = w.state(v)
 	return state, rest
 }
 
