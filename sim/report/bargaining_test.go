@@ -7,18 +7,19 @@ import (
 
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/simtest/golden"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 // TestBargaining compares the reports of talks that end with a deal, and without one, with golden
 // files.
 func TestBargaining(t *testing.T) {
 	for _, id := range []string{"bargained", "impasse"} {
-		golden.Check(t, "testdata/"+id+".txt", text(t, playDirect(t, id), report.Options{}))
+		golden.Check(t, "testdata/"+id+".txt", reporttest.Text(t, reporttest.PlayDirect(t, "testdata/"+id+".yaml"), report.Options{}))
 	}
-	run := playDirect(t, "six-in-the-valley")
-	short := strings.Count(text(t, run, report.Options{}), " objects to ")
+	run := reporttest.PlayDirect(t, "six-in-the-valley")
+	short := strings.Count(reporttest.Text(t, run, report.Options{}), " objects to ")
 	run.Verbose = true
-	if long := strings.Count(text(t, run, report.Options{}), " objects to "); short < 5 || long < 10*short {
+	if long := strings.Count(reporttest.Text(t, run, report.Options{}), " objects to "); short < 5 || long < 10*short {
 		t.Errorf("%d objections are written out, and %d with Verbose; want those to three versions, and all", short, long)
 	}
 }
@@ -36,7 +37,7 @@ func TestBargainingAsJSON(t *testing.T) {
 		}
 	}
 	read := func(id string) {
-		b, err := json.Marshal(report.JSON([]report.Run{*playDirect(t, id)}))
+		b, err := json.Marshal(report.JSON([]report.Run{*reporttest.PlayDirect(t, "testdata/"+id+".yaml")}))
 		if got.Bargaining = nil; err != nil || json.Unmarshal(b, &got) != nil || len(got.Bargaining) != 1 {
 			t.Fatalf("got %s and the error %v, want one plan under bargaining", b, err)
 		}
@@ -54,7 +55,7 @@ func TestBargainingAsJSON(t *testing.T) {
 // TestBargainingForAParty checks that a party's version has the table, but nobody's points, and not
 // how firm the others' objections were.
 func TestBargainingForAParty(t *testing.T) {
-	whole := playDirect(t, "bargained")
+	whole := reporttest.PlayDirect(t, "testdata/bargained.yaml")
 	if all := report.Bargaining(whole); all[0].Map == nil || len(all[0].Map.Path) != len(all[0].Versions)-1 || len(all[0].Map.Accepted)+len(all[0].Map.Refused) != 18 {
 		t.Fatalf("got %+v, want a map with the 18 deals and each version", all)
 	}
@@ -69,7 +70,7 @@ func TestBargainingForAParty(t *testing.T) {
 		}
 		b, _ := json.Marshal(report.JSON([]report.Run{*run}))
 		for _, secret := range []string{"too little", "not yet", "Nash", "nash", "better"} {
-			if strings.Contains(text(t, run, report.Options{})+string(b), secret) {
+			if strings.Contains(reporttest.Text(t, run, report.Options{})+string(b), secret) {
 				t.Errorf("the version for %s has %q", party, secret)
 			}
 		}
@@ -78,7 +79,7 @@ func TestBargainingForAParty(t *testing.T) {
 
 func TestBargainingAsAStory(t *testing.T) {
 	var story []string
-	for _, step := range report.StepsTogether(playDirect(t, "bargained")) {
+	for _, step := range report.StepsTogether(reporttest.PlayDirect(t, "testdata/bargained.yaml")) {
 		story = append(story, step.Paragraph())
 	}
 	if all := strings.Join(story, "\n"); strings.Count(all, " amends ") != 1 || !strings.Contains(all, "Bargaining over") || !strings.Contains(all, "ADOPTED") {

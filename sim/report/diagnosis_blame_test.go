@@ -6,6 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 // talks returns a scenario in which North and South vote on a truce that Isle proposes at 1h.
@@ -63,9 +64,9 @@ func TestNobodyIsBlamedWrongly(t *testing.T) {
 		{"a fault makes a violation", talks("", "", signs+"{at: 4h, isolate: south}, {at: 5h, do: meet, by: south}, {at: 4d, heal: everything}", "{violated: truce, not: true}"),
 			[]string{"“meet” is done was delayed"}, []string{"truce is done", "would be the same"}},
 	} {
-		run := playOnMachines(t, c.src)
+		run := reporttest.PlayOnMachines(t, c.src)
 		all, _ := outputs(t, run)
-		all["the full report"] = unwrapped(t, run)
+		all["the full report"] = reporttest.Unwrapped(t, run)
 		for form, got := range all {
 			for _, want := range c.want {
 				if !strings.Contains(got, want) {
@@ -87,7 +88,7 @@ func TestCausesOfAnEarlierTime(t *testing.T) {
 		{"{at: 3h, consent: truce, by: south}, {at: 1d, denounce: truce, by: north}, {at: 2d, do: meet, by: south}",
 			"{plan: truce, agreement: in-force, at: 9d}", "North quit", "Refused"},
 	} {
-		all, _ := outputs(t, playOnMachines(t, talks("", "", c.script, c.expect)))
+		all, _ := outputs(t, reporttest.PlayOnMachines(t, talks("", "", c.script, c.expect)))
 		for form, got := range all {
 			if !strings.Contains(got, c.want) || strings.Contains(got, c.not) {
 				t.Errorf("got in %s\n%s\nwant %q, and not %q", form, got, c.want, c.not)
@@ -113,7 +114,7 @@ func TestWhatAFaultDecided(t *testing.T) {
 		{"", quits + "{at: 2d, do: meet, by: south}", "{step: meet, is: done}", "Refused: South's statement", "Because of", sim.StatusFailed},
 		{"policy: scripted", "{at: 3h, crash: south}", "{plan: truce, outcome: adopted}", "South could no longer vote", "Without the crash", sim.StatusFailed},
 	} {
-		run := playOnMachines(t, talks(c.south, "", c.script, c.expect))
+		run := reporttest.PlayOnMachines(t, talks(c.south, "", c.script, c.expect))
 		all, _ := outputs(t, run)
 		for form, got := range all {
 			if !strings.Contains(got, c.want) || strings.Contains(got, c.not) || run.Status() != c.status {
@@ -125,14 +126,14 @@ func TestWhatAFaultDecided(t *testing.T) {
 
 func TestAConsentThatWaitsSignsNothing(t *testing.T) {
 	const script = "{at: 3h, crash: isle}, {at: 4h, consent: truce, by: south}, {at: 5h, consent: truce, by: isle}"
-	got := story(t, playOnMachines(t, talks("", "", script, "")), report.Options{})
+	got := reporttest.Story(t, reporttest.PlayOnMachines(t, talks("", "", script, "")), report.Options{})
 	if !strings.Contains(got, "Isle consents to") || strings.Contains(got, "joins") {
 		t.Errorf("got\n%s\nwant that Isle consents, and not that it signs", got)
 	}
 }
 
 func TestNothingHoldsOfATimeThatWasNotPlayed(t *testing.T) {
-	run := playOnMachines(t, talks(played("exit 1"), "", "",
+	run := reporttest.PlayOnMachines(t, talks(played("exit 1"), "", "",
 		"{plan: truce, outcome: open, at: 3h}, {plan: truce, outcome: open, at: 3d}, {plan: truce, outcome: adopted, not: true}"))
 	for i, f := range run.Report.Findings {
 		if reached := i == 0; f.Held != reached || f.Unjudged == reached {
@@ -146,7 +147,7 @@ func TestNothingHoldsOfATimeThatWasNotPlayed(t *testing.T) {
 
 func TestAFaultThatDecidedNoOutcomeIsNotInTheLastLine(t *testing.T) {
 	const cut = "{at: 1h, isolate: south}, {at: 2d, heal: everything}"
-	run := playOnMachines(t, talks("policy: {replies_in: 3h}", "", cut, "{plan: truce, blocked_by: south, at: 1d}"))
+	run := reporttest.PlayOnMachines(t, talks("policy: {replies_in: 3h}", "", cut, "{plan: truce, blocked_by: south, at: 1d}"))
 	all, _ := outputs(t, run)
 	if got, want := all["--quiet"], "held  blame: 1 of 1 expectations; truce in force\n"; got != want {
 		t.Errorf("got  %swant %s", got, want)
@@ -159,7 +160,7 @@ func TestAFaultThatDecidedNoOutcomeIsNotInTheLastLine(t *testing.T) {
 }
 
 func TestAVoteThatOpensAfterItsDateGetsNoOtherDeadline(t *testing.T) {
-	got := unwrapped(t, playOnMachines(t, `scenario: dated
+	got := reporttest.Unwrapped(t, reporttest.PlayOnMachines(t, `scenario: dated
 start: 2025-03-01
 capitals: [isle, north, south]
 procedures: {talks: {stages: [{members: [north, south], rule: unanimous, window: 2025-03-04}]}}
@@ -183,7 +184,7 @@ script:
   - {at: 2h, lift: truce, by: [north, south]}
 expect: [{plan: truce, outcome: adopted}]
 `
-	got := story(t, playOnMachines(t, src), report.Options{Width: 1000})
+	got := reporttest.Story(t, reporttest.PlayOnMachines(t, src), report.Options{Width: 1000})
 	if !strings.Contains(got, "their veto or objection withdrawals") {
 		t.Errorf("got\n%s\nwant the two lifts in the plural", got)
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 const threeWhoConsent = `format: 2
@@ -13,12 +14,12 @@ procedure: {rule: majority, window: 20s}
 `
 
 func TestAProposalThatIsCommittedAfterItsDeadlineIsTheCause(t *testing.T) {
-	run := playOnMachines(t, threeWhoConsent+`script:
+	run := reporttest.PlayOnMachines(t, threeWhoConsent+`script:
   - {at: 0s, repeat: 5, every: 5s, propose: w, by: a}
   - {at: 12s, drop: everything, rate: 75%, for: 30s}
 `)
-	got := text(t, run, report.Options{Width: 300})
-	checkText(t, got, "delayed A's proposal from day 1 00:00:15 to day 1 00:00:42, 7 seconds past the deadline",
+	got := reporttest.Text(t, run, report.Options{Width: 300})
+	reporttest.CheckText(t, got, "delayed A's proposal from day 1 00:00:15 to day 1 00:00:42, 7 seconds past the deadline",
 		"w-4 lapsed, because lossy links delayed A's proposal")
 	if strings.Contains(got, "(w-5)") || strings.Contains(got, "prevented B's consent") {
 		t.Errorf("got\n%s\nwant neither another plan's move nor B's consent as the cause", got)
@@ -34,7 +35,7 @@ func TestAnExpectationAboutANodeThatIsDown(t *testing.T) {
 		"{plan: w-2, is: adopted, node: c, at: 1s}": false,
 		"{plan: w-2, is: lapsed, node: a}":          false,
 	} {
-		all, _ := outputs(t, playOnMachines(t, threeWhoConsent+script+"expect: ["+expect+"]"))
+		all, _ := outputs(t, reporttest.PlayOnMachines(t, threeWhoConsent+script+"expect: ["+expect+"]"))
 		for form, got := range all {
 			if strings.Contains(got, "node was down when this expectation was checked") != isDown {
 				t.Errorf("%s: got in %s\n%s\nwant the node to be called down: %v", expect, form, got, isDown)

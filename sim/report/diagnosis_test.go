@@ -5,12 +5,10 @@ import (
 	"encoding/xml"
 	"fmt"
 	"math/rand/v2"
-	"os/exec"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/jstemmer/go-junit-report/v2/junit"
 
@@ -18,6 +16,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 const greets = `read -r l; echo '{"type":"hello","protocol":2}'; read -r l; `
@@ -102,24 +101,11 @@ func failureOf(c junit.Testcase) (words string) {
 	return words
 }
 
-func playOnMachines(t *testing.T, src string) *report.Run {
-	t.Helper()
-	if _, err := exec.LookPath("sh"); err != nil {
-		t.Skip("NOT RUN: the programs are shell scripts")
-	}
-	s := parse(t, src)
-	r, err := sim.Play(t.Context(), s, sim.Options{Programs: true, Patience: time.Minute})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return &report.Run{Scenario: s, Seed: s.Seed, On: r.On, Report: r}
-}
-
 func TestEveryOutputNamesTheTechnicalCauses(t *testing.T) {
 	runs, withCause, failedPrograms := max(30, depth.Cases(200)), 0, 0
 	for seed := range runs {
-		run := playOnMachines(t, faultyScenario(uint64(seed)))
-		full := unwrapped(t, run)
+		run := reporttest.PlayOnMachines(t, faultyScenario(uint64(seed)))
+		full := reporttest.Unwrapped(t, run)
 		named := technicalLines.FindAllStringSubmatch(full, -1)
 		all, suite := outputs(t, run)
 		if strings.Contains(full, "did not change the outcome") { // then no fault is a cause
@@ -184,7 +170,7 @@ script: [{at: 1h, propose: truce, by: north}, `
 		{"a capital that never hears", "{at: 0h, isolate: isle}, {at: 1d, consent: truce, by: south}", "Nodes isolated: Isle", "has not consented"},
 		{"a veto that is held back", "{at: 2h, isolate: south}, {at: 1d, veto: truce, by: south}", "this expectation would still fail", "expectation would pass"},
 	} {
-		all, _ := outputs(t, playOnMachines(t, head+c.script+"]"))
+		all, _ := outputs(t, reporttest.PlayOnMachines(t, head+c.script+"]"))
 		for _, form := range []string{"--quiet", "JUnit"} {
 			if got := all[form]; !strings.Contains(got, c.want) || strings.Contains(got, c.not) {
 				t.Errorf("%s: got in %s\n%s\nwant %q, and not %q", c.name, form, got, c.want, c.not)
@@ -261,7 +247,7 @@ func TestAFaultIsBlamedOnlyForWhatItChanged(t *testing.T) {
 	decided, failsOtherwise := 0, 0
 	for seed := range files {
 		file := shortTalks(seed)
-		run, faultless := runOfText(t, file, sim.Virtual), runOfText(t, file, sim.Direct).Report
+		run, faultless := reporttest.RunOfText(t, file, sim.Virtual), reporttest.RunOfText(t, file, sim.Direct).Report
 		var told toldRun
 		encoded, _ := json.Marshal(report.JSON([]report.Run{*run}))
 		if err := json.Unmarshal(encoded, &told); err != nil {
@@ -282,7 +268,7 @@ func TestAFaultIsBlamedOnlyForWhatItChanged(t *testing.T) {
 			t.Errorf("seed %d: the record counts %q, and the report %q", seed, counted, toldAsCounted)
 		}
 		with, without := fateIn(run.Report.Record), fateIn(faultless.Record)
-		_, last := printed(t, run)
+		_, last := reporttest.Printed(t, run)
 		isBlamed := strings.Contains(strings.ReplaceAll(last, "perhaps because", ""), "because")
 		if changed := with != without; changed != isBlamed || changed != (told.Plans[0].DecidedBy == "fault") {
 			t.Errorf("seed %d: %s with faults, and %s without, but: %s", seed, with, without, last)

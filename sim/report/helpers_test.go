@@ -1,24 +1,17 @@
 package report_test
 
 import (
-	"bytes"
-	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
-	"os"
-	"path/filepath"
 	"strings"
-	"testing"
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/check"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 // start is the start time of the scenarios in this file.
@@ -102,10 +95,6 @@ func newReport(s *model.Scenario) *sim.Report {
 	return r
 }
 
-func newRun(r *sim.Report) *report.Run {
-	return &report.Run{Scenario: r.Scenario, Seed: r.Seed, On: r.On, Report: r}
-}
-
 // draftingItems returns the timeline until the truce has passed the stage "drafting".
 func draftingItems() []sim.Item {
 	passed := terms.Tally{Consent: []string{"london", "paris", "kyiv"}}
@@ -156,7 +145,7 @@ func adopted() *report.Run {
 		{Term: "force", Capital: "paris", If: "washington consented to truce"}}
 	r.Findings = []sim.Finding{{Text: "truce is adopted within 10d", Held: true, Found: "truce is adopted after 5d",
 		Pos: model.Position{Line: 61, Column: 5}}}
-	return newRun(r)
+	return reporttest.NewRun(r)
 }
 
 func vetoed() *report.Run {
@@ -182,7 +171,7 @@ func vetoed() *report.Run {
 		{ID: "backstop", Outcome: terms.Open}}
 	r.Findings = []sim.Finding{{Text: "truce is adopted within 10d", Found: "truce is vetoed after 20d6h"}}
 	r.Checks[2].Held, r.Checks[2].Detail = false, "the leader of Raft term 3 (paris) lacks entry 12"
-	return newRun(r)
+	return reporttest.NewRun(r)
 }
 
 func noQuorum() *report.Run {
@@ -205,7 +194,7 @@ func noQuorum() *report.Run {
 			{Kind: terms.ReasonNoQuorum, Capitals: []string{"kyiv"}, Text: "Kyiv could not record its consent: no quorum."}},
 		Conditional: []terms.ConditionalView{{Capital: "washington", If: "kyiv, moscow consented"}}, Proposer: "paris"}}
 	r.Findings = []sim.Finding{{Text: "truce is adopted within 10d", Found: "truce is open"}}
-	return newRun(r)
+	return reporttest.NewRun(r)
 }
 
 func relayed() *report.Run {
@@ -238,7 +227,7 @@ func relayed() *report.Run {
 		Ended: true, Why: "cut off from the leader"}}
 	r.Plans = []terms.PlanView{{ID: "truce", Version: 1, Outcome: terms.Withdrawn, Stage: "parties", DecidedAt: at(4 * day),
 		Because: []terms.Reason{{Kind: terms.ReasonWithdrawn, Capitals: []string{"paris"}, Text: "Paris withdrew the plan"}}}}
-	out := newRun(r)
+	out := reporttest.NewRun(r)
 	out.Replays = &report.Replays{Count: 20, RecordHashes: 1, TraceHashes: 3, SameRecord: 20, SameTrace: 17}
 	return out
 }
@@ -276,7 +265,7 @@ func assembly() *report.Run {
 	r.Plans = []terms.PlanView{{ID: "truce", Version: 1, Outcome: terms.Rejected, Stage: "vote", DecidedAt: at(day),
 		Tally: tally, Because: why, Proposer: members[0]}}
 	r.Raft.Voters = 193
-	return newRun(r)
+	return reporttest.NewRun(r)
 }
 
 // wide returns a run with long texts, long words, wide characters and control characters.
@@ -303,50 +292,4 @@ func broken() *report.Run {
 func cases() map[string]*report.Run {
 	return map[string]*report.Run{"adopted": adopted(), "vetoed": vetoed(), "no-quorum": noQuorum(), "relayed": relayed(),
 		"assembly": assembly(), "wide": wide(), "broken": broken()}
-}
-
-// playDirect plays a scenario without machines. If the folder testdata does not have the scenario,
-// playDirect takes it from package scenarios.
-func playDirect(t *testing.T, id string) *report.Run {
-	t.Helper()
-	file := filepath.Join("testdata", id+".yaml")
-	src, err := os.ReadFile(file)
-	if err != nil {
-		if file, src, err = scenarios.Open(id); err != nil {
-			t.Fatal(err)
-		}
-	}
-	s, err := scenarios.Parse(file, src)
-	if err != nil {
-		t.Fatal(err)
-	}
-	r, err := sim.Play(context.Background(), s, sim.Options{On: sim.Direct})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return &report.Run{Scenario: s, Seed: s.Seed, On: r.On, Report: r, NoMachines: true}
-}
-
-func text(t testing.TB, run *report.Run, o report.Options) string {
-	t.Helper()
-	var b bytes.Buffer
-	if err := report.Text(&b, run, o); err != nil {
-		t.Fatal(err)
-	}
-	return b.String()
-}
-
-// story returns the text of a run in sentences.
-func story(t testing.TB, run *report.Run, o report.Options) string {
-	t.Helper()
-	verbose := *run
-	verbose.Verbose = true
-	return text(t, &verbose, o)
-}
-
-func writeJSON(w io.Writer, runs []report.Run) error {
-	enc := json.NewEncoder(w)
-	enc.SetEscapeHTML(false)
-	enc.SetIndent("", "  ")
-	return enc.Encode(report.JSON(runs))
 }

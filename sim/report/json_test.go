@@ -9,16 +9,17 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 func TestJSONHasNoNullList(t *testing.T) {
-	empty := newRun(&sim.Report{Scenario: truce(), On: "virtual"})
+	empty := reporttest.NewRun(&sim.Report{Scenario: truce(), On: "virtual"})
 	runs := []report.Run{*empty}
 	for _, r := range cases() {
 		runs = append(runs, *r)
 	}
 	var b bytes.Buffer
-	if err := writeJSON(&b, runs); err != nil {
+	if err := reporttest.WriteJSON(&b, runs); err != nil {
 		t.Fatal(err)
 	}
 	var all []any
@@ -48,7 +49,7 @@ func TestJSONHasNoNullList(t *testing.T) {
 
 func TestJSONKeyOrder(t *testing.T) {
 	var b bytes.Buffer
-	if err := writeJSON(&b, []report.Run{*adopted()}); err != nil {
+	if err := reporttest.WriteJSON(&b, []report.Run{*adopted()}); err != nil {
 		t.Fatal(err)
 	}
 	at := 0

@@ -13,6 +13,7 @@ import (
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 	"github.com/parley-sim/parley/sim/simtest/grown"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 func TestTheLogSaysWhoIsBehind(t *testing.T) {
@@ -41,7 +42,7 @@ func TestTheLogSaysWhoIsBehind(t *testing.T) {
 	} {
 		l := logsOf("oslo", "kyiv", "rome", "bern")
 		change(l)
-		if got := wording.Clean(l.Table(wideRows, 0)); !strings.Contains(got, want) {
+		if got := wording.Clean(l.Table(reporttest.WideRows, 0)); !strings.Contains(got, want) {
 			t.Errorf("got  %s\nwant %s", got, want)
 		}
 	}

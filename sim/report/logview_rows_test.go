@@ -12,6 +12,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 func TestTheLogDeniesOnlyWhatCannotBeCommitted(t *testing.T) {
@@ -68,14 +69,14 @@ script:
   - {at: day 5, restart: bob}`,
 			`Cy: the crash of Ann's node and the lost disk of Bob's node may`, `Ann \(down\)`},
 	} {
-		s := parse(t, head+c.script)
+		s := reporttest.Parse(t, head+c.script)
 		var events []sim.Event
 		r, err := sim.Play(t.Context(), s, sim.Options{Watch: func(e sim.Event) { events = append(events, e) }})
 		if err != nil {
 			t.Fatal(err)
 		}
-		told := text(t, &report.Run{Scenario: s, Report: r}, wideRows)
-		logged := report.LogViewAt(r, events, r.EndedAt).Table(wideRows, 0)
+		told := reporttest.Text(t, &report.Run{Scenario: s, Report: r}, reporttest.WideRows)
+		logged := report.LogViewAt(r, events, r.EndedAt).Table(reporttest.WideRows, 0)
 		for want, got := range map[string]string{c.report: told, c.log: logged} {
 			got = strings.Join(strings.Fields(strings.ReplaceAll(got, "─", "")), " ")
 			if !regexp.MustCompile(want).MatchString(got) {
@@ -86,33 +87,33 @@ script:
 }
 
 func TestOnlyASimulatedRunPointsToTheLogCommand(t *testing.T) {
-	run := playOnMachines(t, `format: 2
+	run := reporttest.PlayOnMachines(t, `format: 2
 capitals: [ann, bob, cy]
 script: [{at: day 1, say: Hello, by: ann}]
 expect: [{node: bob, role: candidate}]`)
 	for on, want := range map[string]bool{string(sim.Virtual): true, "cluster": false} {
 		run.Report.On = on
-		if got := text(t, run, wideRows); strings.Contains(got, "parley log") != want {
+		if got := reporttest.Text(t, run, reporttest.WideRows); strings.Contains(got, "parley log") != want {
 			t.Errorf("on %s:\n%s", on, got)
 		}
 	}
 }
 
 func TestOnlyAClusterRunSaysThatATimeoutIsATransfer(t *testing.T) {
-	run := playOnMachines(t, "capitals: [ann, bob, cy]\nscript: [{at: day 1, timeout: bob}]")
+	run := reporttest.PlayOnMachines(t, "capitals: [ann, bob, cy]\nscript: [{at: day 1, timeout: bob}]")
 	for on, want := range map[string]bool{string(sim.Virtual): false, "cluster": true} {
 		run.Report.On = on
-		if got := text(t, run, wideRows); strings.Contains(got, "leadership transfer") != want {
+		if got := reporttest.Text(t, run, reporttest.WideRows); strings.Contains(got, "leadership transfer") != want {
 			t.Errorf("on %s:\n%s", on, got)
 		}
 	}
 }
 
 func TestACutOffLeaderIsNotDenied(t *testing.T) {
-	run := playOnMachines(t, `capitals: [ann, bob, cy]
+	run := reporttest.PlayOnMachines(t, `capitals: [ann, bob, cy]
 script: [{at: day 1, isolate: ann, settle: false}]
 expect: [{leader: ann}]`)
-	if got := text(t, run, wideRows); !strings.Contains(got, "there is no Raft leader that reaches a quorum") {
+	if got := reporttest.Text(t, run, reporttest.WideRows); !strings.Contains(got, "there is no Raft leader that reaches a quorum") {
 		t.Error(got)
 	}
 }
@@ -122,7 +123,7 @@ func TestAnEntryBesideASnapshotIsNeitherCommittedNorOverwritten(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := parse(t, regexp.MustCompile(`trailing_logs: \d+`).ReplaceAllString(string(file), "trailing_logs: 3"))
+	s := reporttest.Parse(t, regexp.MustCompile(`trailing_logs: \d+`).ReplaceAllString(string(file), "trailing_logs: 3"))
 	var events []sim.Event
 	r, err := sim.Play(t.Context(), s, sim.Options{Watch: func(e sim.Event) { events = append(events, e) }})
 	if err != nil {

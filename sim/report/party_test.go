@@ -7,6 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 const coast = `scenario: coast
@@ -24,7 +25,7 @@ script:
 `
 
 func TestSentencesAboutAStep(t *testing.T) {
-	got := unwrapped(t, play(t, parse(t, coast)))
+	got := reporttest.Unwrapped(t, reporttest.Play(t, reporttest.Parse(t, coast)))
 	for _, want := range []string{"Patrols: 1 ship\n", "by consent of South and the government", "use the “report” move"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing in\n%s", want, got)
@@ -34,14 +35,14 @@ func TestSentencesAboutAStep(t *testing.T) {
 
 func TestVersionHasNoWorkingText(t *testing.T) {
 	version := func(src string) string {
-		v, err := play(t, parse(t, src)).For("north")
+		v, err := reporttest.Play(t, reporttest.Parse(t, src)).For("north")
 		if err != nil {
 			t.Fatal(err)
 		}
-		return unwrapped(t, v) + text(t, v, report.Options{})
+		return reporttest.Unwrapped(t, v) + reporttest.Text(t, v, report.Options{})
 	}
 	with := strings.Replace(coast, "script:\n", "  trial: {working: true, terms: {ships: 7}}\nscript:\n  - {at: 0h, propose: trial, by: un}\n", 1)
-	if difference := firstDifference(version(coast), version(with)); difference != "" {
+	if difference := reporttest.FirstDifference(version(coast), version(with)); difference != "" {
 		t.Errorf("a working text changes a party's version:\n%s", difference)
 	}
 }
@@ -49,12 +50,12 @@ func TestVersionHasNoWorkingText(t *testing.T) {
 func TestAVersionsRowsHoldNoSecret(t *testing.T) {
 	src := "about: South would settle for zinc.\n" + strings.Replace(coast, "needs: [{ships: 1}]", `red_lines: [{ships: "< 7"}]`, 1)
 	src += "  - {at: 3d, isolate: south}\n  - {at: 4d, say: quartz, by: south}\n"
-	run := playOnMachines(t, src)
+	run := reporttest.PlayOnMachines(t, src)
 	version, err := run.For("north")
 	if err != nil {
 		t.Fatal(err)
 	}
-	whole, got := text(t, run, report.Options{Width: 200}), text(t, version, report.Options{Width: 200})
+	whole, got := reporttest.Text(t, run, report.Options{Width: 200}), reporttest.Text(t, version, report.Options{Width: 200})
 	for _, secret := range []string{"zinc", "7 ships", "INDEX", "node", "statement"} {
 		if !strings.Contains(whole, secret) || strings.Contains(got, secret) {
 			t.Errorf("want %q only in the first:\n%s\n%s", secret, whole, got)
@@ -77,7 +78,7 @@ func TestAPolicysCommentIsDecodedOrDropped(t *testing.T) {
 	for n := 2; n < 20; n++ {
 		src += fmt.Sprintf("  - {at: day 3, amend: zzq-plan, set: {zzq-term: %d}, by: isle}\n", n)
 	}
-	run := playOnMachines(t, src)
+	run := reporttest.PlayOnMachines(t, src)
 	comments := func() (all string) {
 		version, err := run.For("south")
 		if err != nil {
@@ -104,7 +105,7 @@ func TestAPolicysCommentIsDecodedOrDropped(t *testing.T) {
 // TestVersionForAPartyBlamesNoMachine checks that a veto which was never recorded stays secret, and
 // that its capital is not said to have been silent.
 func TestVersionForAPartyBlamesNoMachine(t *testing.T) {
-	s := parse(t, ceasefire+"  - {at: 2d, isolate: isle}\n")
+	s := reporttest.Parse(t, reporttest.Ceasefire+"  - {at: 2d, isolate: isle}\n")
 	r, err := sim.Play(t.Context(), s, sim.Options{})
 	if err != nil {
 		t.Fatal(err)
@@ -113,5 +114,5 @@ func TestVersionForAPartyBlamesNoMachine(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	checkText(t, unwrapped(t, version), "Because of a fault, Isle's move on truce was not recorded in time.", "!veto", "!did not vote", "!~")
+	reporttest.CheckText(t, reporttest.Unwrapped(t, version), "Because of a fault, Isle's move on truce was not recorded in time.", "!veto", "!did not vote", "!~")
 }

@@ -6,10 +6,11 @@ import (
 
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 func TestARecordAloneGivesNoOldVetoAsAReason(t *testing.T) {
-	run := playOnMachines(t, `capitals: [north, south]
+	run := reporttest.PlayOnMachines(t, `capitals: [north, south]
 procedure: {rule: unanimous, window: 5d}
 plans: {truce: {terms: {zone: wide}}}
 script:

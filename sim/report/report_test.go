@@ -12,18 +12,19 @@ import (
 	"github.com/parley-sim/parley/sim/bubble"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/simtest/golden"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 func TestGolden(t *testing.T) {
 	for name, run := range cases() {
 		t.Run(name, func(t *testing.T) {
-			golden.Check(t, "testdata/"+name+".txt", story(t, run, report.Options{}))
+			golden.Check(t, "testdata/"+name+".txt", reporttest.Story(t, run, report.Options{}))
 			var q, j, x bytes.Buffer
 			if err := report.Summary(&q, run, report.Options{}); err != nil {
 				t.Fatal(err)
 			}
 			golden.Check(t, "testdata/"+name+".quiet.txt", q.String())
-			if err := writeJSON(&j, []report.Run{*run}); err != nil {
+			if err := reporttest.WriteJSON(&j, []report.Run{*run}); err != nil {
 				t.Fatal(err)
 			}
 			if err := report.JUnit(&x, []report.Run{*run}); err != nil {
@@ -59,7 +60,7 @@ func TestStatus(t *testing.T) {
 func TestStuckRun(t *testing.T) {
 	run := broken()
 	run.Err = errors.New("no progress for 1m0s of real time. Perhaps this computer is too busy: close other programs, and try again\n\n" + strings.Repeat("goroutine 7 [running]:\n", 20_000))
-	got := text(t, run, report.Options{})
+	got := reporttest.Text(t, run, report.Options{})
 	if oneLine := strings.Join(strings.Fields(got), " "); !strings.Contains(oneLine, "no progress for 1m0s") || strings.Contains(oneLine, "goroutine 7") {
 		t.Errorf("want a report with only the first line of the error, got\n%.400s", got)
 	}

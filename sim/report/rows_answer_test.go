@@ -8,12 +8,13 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 // answerToConsent returns the answer to the second consent of three, after change has altered its entry.
 func answerToConsent(t *testing.T, change func(*terms.Entry)) string {
 	t.Helper()
-	r := play(t, parse(t, `format: 2
+	r := reporttest.Play(t, reporttest.Parse(t, `format: 2
 capitals: [north, south, isle]
 procedure: {rule: majority, window: 5d, decides: at-close}
 plans: {truce: {terms: {buffer: 20 km}}}
@@ -23,7 +24,7 @@ script:
 `)).Report
 	last := slices.IndexFunc(r.Record, func(e terms.Entry) bool { return e.Move.Verb == terms.VerbConsent })
 	change(&r.Record[last])
-	return report.Answer(wording.WordsIn(r.Scenario), "ANSWER:", r.Record[:last+1], wideRows)
+	return report.Answer(wording.WordsIn(r.Scenario), "ANSWER:", r.Record[:last+1], reporttest.WideRows)
 }
 
 func TestAnAnswerSaysOnceWhomTheVoteWaitsFor(t *testing.T) {

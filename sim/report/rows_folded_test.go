@@ -11,6 +11,7 @@ import (
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 // course is a way for a plan to go: the steps after its proposal, and a pattern for its result.
@@ -72,8 +73,8 @@ func TestFoldedResultsAccountForEachPlanOnce(t *testing.T) {
 			all[i] = courses[r.IntN(len(courses))]
 		}
 		surprising := fmt.Sprint("p", r.IntN(len(all)))
-		run := playOnMachines(t, longTalks(all)+"expect: [{plan: "+surprising+", outcome: withdrawn}]\n")
-		got := text(t, run, report.Options{Width: 500})
+		run := reporttest.PlayOnMachines(t, longTalks(all)+"expect: [{plan: "+surprising+", outcome: withdrawn}]\n")
+		got := reporttest.Text(t, run, report.Options{Width: 500})
 		results := resultsByPlan(got)
 		if n := strings.Count(got, "\nResult "); n > 2*len(courses) {
 			t.Errorf("seed %d: %d plans have %d results", seed, len(all), n)
@@ -100,7 +101,7 @@ func TestFoldedResultsAccountForEachPlanOnce(t *testing.T) {
 
 func TestResultsAreFoldedFromSevenPlans(t *testing.T) {
 	for plans, want := range map[int]int{6: 6, 7: 1} {
-		got := text(t, play(t, parse(t, longTalks(slices.Repeat(courses[:1], plans)))), report.Options{})
+		got := reporttest.Text(t, reporttest.Play(t, reporttest.Parse(t, longTalks(slices.Repeat(courses[:1], plans)))), report.Options{})
 		if n := strings.Count(got, "\nResult "); n != want {
 			t.Errorf("%d plans have %d results, want %d", plans, n, want)
 		}
@@ -108,11 +109,11 @@ func TestResultsAreFoldedFromSevenPlans(t *testing.T) {
 }
 
 func TestFoldedResultsOfARedactedCopyNameNoFault(t *testing.T) {
-	redacted, err := playOnMachines(t, longTalks(slices.Repeat(courses, 3))).For("isle")
+	redacted, err := reporttest.PlayOnMachines(t, longTalks(slices.Repeat(courses, 3))).For("isle")
 	if err != nil {
 		t.Fatal(err)
 	}
-	got := text(t, redacted, report.Options{Width: 500})
+	got := reporttest.Text(t, redacted, report.Options{Width: 500})
 	secret := regexp.MustCompile(`CHANGED|Faults|isolat|test\.yaml`)
 	if !strings.Contains(got, "2 more plans") || secret.MatchString(got) {
 		t.Errorf("want folded results without details of faults:\n%s", got)
@@ -120,7 +121,7 @@ func TestFoldedResultsOfARedactedCopyNameNoFault(t *testing.T) {
 }
 
 func TestPrintedTermsAreInTheOrderOfTheirNumbers(t *testing.T) {
-	run := play(t, parse(t, longTalks(slices.Repeat(courses[:1], 11))))
+	run := reporttest.Play(t, reporttest.Parse(t, longTalks(slices.Repeat(courses[:1], 11))))
 	table := wording.WordsFor(run.Report).TermsInForce(run.Report.Plans)
 	if got := table.Text(report.Options{}); !regexp.MustCompile(`item.9 .*\n.*item.10 `).MatchString(got) {
 		t.Errorf("item-10 does not follow item-9:\n%s", got)

@@ -9,6 +9,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 const (
@@ -17,7 +18,7 @@ const (
 )
 
 func truceAnd(steps ...string) string {
-	return proposedTruce + "  - " + strings.Join(steps, "\n  - ") + "\n"
+	return reporttest.ProposedTruce + "  - " + strings.Join(steps, "\n  - ") + "\n"
 }
 
 func TestTheLogsRowAgreesWithTheExpectation(t *testing.T) {
@@ -33,8 +34,8 @@ func TestTheLogsRowAgreesWithTheExpectation(t *testing.T) {
 			}
 		}
 		file := truceAnd(steps...)
-		got := text(t, playOnMachines(t, file), report.Options{Width: 200})
-		found := playOnMachines(t, file+"expect: [{logs: equal}, {logs: conflict}]").Report.Findings
+		got := reporttest.Text(t, reporttest.PlayOnMachines(t, file), report.Options{Width: 200})
+		found := reporttest.PlayOnMachines(t, file+"expect: [{logs: equal}, {logs: conflict}]").Report.Findings
 		for i, words := range []string{"all nodes have the same log", "with the most up-to-date log"} {
 			if strings.Contains(got, words) != found[i].Held {
 				t.Errorf("seed %d: %s, but the report is:\n%s", seed, found[i].Found, got)
@@ -46,7 +47,7 @@ func TestTheLogsRowAgreesWithTheExpectation(t *testing.T) {
 func TestWhatTheReportSaysAboutRaft(t *testing.T) {
 	const isolation, recipe = "{isolate: leader, for: 1d}", `"only: entries"`
 	for name, x := range map[string]struct{ file, has, lacks string }{
-		"equal logs": {proposedTruce, `\nLogs +all nodes have the same log\n`, `seconds`},
+		"equal logs": {reporttest.ProposedTruce, `\nLogs +all nodes have the same log\n`, `seconds`},
 		"one is behind": {truceAnd("{crash: isle}", northTriesOnce),
 			`\nLogs +Isle's log is behind\n +the other 2 nodes have the same log\n`, `conflict`},
 		"two are behind": {truceAnd(entriesAreLost, northTriesOnce), `Logs +the logs of South and Isle are behind`, recipe},
@@ -66,7 +67,7 @@ func TestWhatTheReportSaysAboutRaft(t *testing.T) {
 		"seconds":            {truceAnd("{at: 90s, crash: leader}"), `\nTime +elections and replication take none.*\n\nAT`, recipe},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got := text(t, playOnMachines(t, x.file), report.Options{Width: 300})
+			got := reporttest.Text(t, reporttest.PlayOnMachines(t, x.file), report.Options{Width: 300})
 			if !regexp.MustCompile(x.has).MatchString(got) || regexp.MustCompile(x.lacks).MatchString(got) {
 				t.Errorf("want %s, and not %s:\n%s", x.has, x.lacks, got)
 			}
@@ -76,12 +77,12 @@ func TestWhatTheReportSaysAboutRaft(t *testing.T) {
 
 func TestReportsWithoutNodesSayNothingAboutRaft(t *testing.T) {
 	file := truceAnd("{at: 90s, isolate: leader, for: 1d}", northTriesOnce)
-	redacted, err := playOnMachines(t, file).For("south")
+	redacted, err := reporttest.PlayOnMachines(t, file).For("south")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, run := range []*report.Run{redacted, runOfText(t, file, sim.Direct)} {
-		got := text(t, run, report.Options{Width: 300})
+	for _, run := range []*report.Run{redacted, reporttest.RunOfText(t, file, sim.Direct)} {
+		got := reporttest.Text(t, run, report.Options{Width: 300})
 		if regexp.MustCompile(`Logs|replication|only: entries`).MatchString(got) {
 			t.Errorf("the report speaks of Raft:\n%s", got)
 		}

@@ -7,12 +7,13 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 // TestRecordOfAdoptedPlan checks the words for moves about a plan. After the plan is adopted, a
 // consent needs other words than before.
 func TestRecordOfAdoptedPlan(t *testing.T) {
-	r := playDirect(t, "agreements").Report
+	r := reporttest.PlayDirect(t, "testdata/agreements.yaml").Report
 	var b strings.Builder
 	write := report.RecordWriterOfCharter(&b, &r.Scenario.Charter, report.Options{})
 	for i := range r.Record {
@@ -28,9 +29,9 @@ func TestRecordOfAdoptedPlan(t *testing.T) {
 }
 
 func TestOnlyANewPartyJoinsLater(t *testing.T) {
-	file := scriptedFile("rule: majority, window: 5d", "at: 1d, consent: truce, by: [north, isle, south]", "")
-	run, table := reportOf(t, file)
-	for _, got := range []string{table, story(t, run, report.Options{})} {
+	file := reporttest.ScriptedFile("rule: majority, window: 5d", "at: 1d, consent: truce, by: [north, isle, south]", "")
+	run, table := reporttest.ReportOf(t, file)
+	for _, got := range []string{table, reporttest.Story(t, run, report.Options{})} {
 		if strings.Count(got, " join") != 1 || !strings.Contains(got, "South joins") {
 			t.Errorf("want only South to join later:\n%s", got)
 		}
@@ -39,8 +40,8 @@ func TestOnlyANewPartyJoinsLater(t *testing.T) {
 
 // afterExpulsion returns the record and the plan after South has consented and has been expelled.
 func afterExpulsion(t *testing.T, procedure string) (record, plan string) {
-	file := scriptedFile(procedure, "at: 1d, consent: truce, by: south", "")
-	s := playWritten(t, strings.Replace(file, "south, isle]", "south, isle, lake]", 1), false).Scenario
+	file := reporttest.ScriptedFile(procedure, "at: 1d, consent: truce, by: south", "")
+	s := reporttest.PlayWritten(t, strings.Replace(file, "south, isle]", "south, isle, lake]", 1), false).Scenario
 	var rows, votes strings.Builder
 	state, words := terms.New(terms.Options{NoHashes: true}), wording.WordsForCommands(&s.Charter)
 	write := report.RecordWriterOfCharter(&rows, &s.Charter, report.Options{})

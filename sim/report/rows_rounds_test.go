@@ -17,6 +17,7 @@ import (
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 // randomStream returns a file with one or two repeated proposals, their votes, and faults.
@@ -58,7 +59,7 @@ func randomStream(seed uint64) string {
 
 func playStream(t *testing.T, src string) *report.Run {
 	t.Helper()
-	s := parse(t, src)
+	s := reporttest.Parse(t, src)
 	r, err := sim.Play(t.Context(), s, sim.Options{})
 	if err != nil {
 		t.Fatal(err)
@@ -87,7 +88,7 @@ var (
 
 // rowsOf returns the rows of a run's timeline without their times and indexes, each with the lines below it.
 func rowsOf(t *testing.T, run *report.Run) (all []string) {
-	_, table, _ := strings.Cut(text(t, run, wideRows), "YES\n")
+	_, table, _ := strings.Cut(reporttest.Text(t, run, reporttest.WideRows), "YES\n")
 	table, _, _ = strings.Cut(table, "\n\n")
 	isBelow := regexp.MustCompile(`^(→|§|food|in each) ?`)
 	for line := range strings.SplitSeq(table, "\n") {
@@ -110,7 +111,7 @@ func TestARoundHasItsRowsOrSharesOne(t *testing.T) {
 			run.NoMachines = true
 			checkRounds(t, run)
 			if t.Failed() {
-				t.Log(randomStream(seed), text(t, run, report.Options{}))
+				t.Log(randomStream(seed), reporttest.Text(t, run, report.Options{}))
 			}
 		})
 	}
@@ -145,7 +146,7 @@ func checkRounds(t *testing.T, run *report.Run) int {
 		hasOwnRows := func(plan string) bool { return !isShared[plan] }
 		return plans != nil && !slices.ContainsFunc(plans, hasOwnRows)
 	})
-	if d := firstDifference(strings.Join(kept, "\n"), strings.Join(want, "\n")); d != "" {
+	if d := reporttest.FirstDifference(strings.Join(kept, "\n"), strings.Join(want, "\n")); d != "" {
 		t.Errorf("the other rows differ from those of the whole timeline:\n%s", d)
 	}
 	return len(isShared)
@@ -168,7 +169,7 @@ func checkClaims(t *testing.T, run *report.Run, row string) (plans []string) {
 		lastAdoption = max(lastAdoption, v.DecidedAt)
 		checkMoves(t, run, plan, row)
 	}
-	at := report.NewStream(run.Report, wideRows).Time(lastAdoption)
+	at := report.NewStream(run.Report, reporttest.WideRows).Time(lastAdoption)
 	if !strings.Contains(row, "the last is adopted on "+at) || !strings.Contains(row, "food: 3") {
 		t.Errorf("the row %q lacks the terms, or the last adoption on %s", row, at)
 	}
@@ -222,7 +223,7 @@ func TestTheStoryAndAPartysCopyHaveEveryRound(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, told := range []string{story(t, run, wideRows), text(t, version, wideRows)} {
+	for _, told := range []string{reporttest.Story(t, run, reporttest.WideRows), reporttest.Text(t, version, reporttest.WideRows)} {
 		if n := strings.Count(told, " proposes "); n != 12 {
 			t.Errorf("%d of 12 proposals are told:\n%s", n, told)
 		}

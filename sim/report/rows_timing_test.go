@@ -9,6 +9,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/observe/raftlogs"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 const (
@@ -19,14 +20,14 @@ const (
 )
 
 func TestEachViewShowsTheTimesOfARun(t *testing.T) {
-	run := playOnMachines(t, threeNodesAnd+racesACrash)
+	run := reporttest.PlayOnMachines(t, threeNodesAnd+racesACrash)
 	failover, commit := raftlogs.Seconds(run.Report.Failovers[0].Took), raftlogs.Seconds(run.Report.Commits[0].Took)
 	both := "failover " + failover + " · commit " + commit + " (C's statement)"
 	const clock = "in Raft time, with an election timeout of 1 s; a cluster's is 550 ms"
 	wide := report.Options{Width: 200}
 	for got, wants := range map[string][]string{
-		text(t, run, wide):  {"term 2 ─", "term 3, after " + failover, "Slowest " + both, clock},
-		story(t, run, wide): {"(Raft term 2).", "(Raft term 3), after " + failover + " of Raft time.", both + ", " + clock},
+		reporttest.Text(t, run, wide):  {"term 2 ─", "term 3, after " + failover, "Slowest " + both, clock},
+		reporttest.Story(t, run, wide): {"(Raft term 2).", "(Raft term 3), after " + failover + " of Raft time.", both + ", " + clock},
 	} {
 		for _, want := range wants {
 			if !strings.Contains(got, want) {
@@ -35,16 +36,16 @@ func TestEachViewShowsTheTimesOfARun(t *testing.T) {
 		}
 	}
 	run.Report.On = string(sim.Cluster)
-	run.Scenario.Expect = playOnMachines(t, threeNodesAnd+racesACrash+limitsBoth).Scenario.Expect
-	if got := text(t, run, wide); !strings.Contains(got, "in real time, with an election timeout of 550 ms") {
+	run.Scenario.Expect = reporttest.PlayOnMachines(t, threeNodesAnd+racesACrash+limitsBoth).Scenario.Expect
+	if got := reporttest.Text(t, run, wide); !strings.Contains(got, "in real time, with an election timeout of 550 ms") {
 		t.Errorf("want the timeout of a cluster in\n%s", got)
 	}
 }
 
 func TestALimitReplacesTheTimeLineWithTheSlowestRow(t *testing.T) {
 	for _, expect := range []string{"", limitsBoth} {
-		run := playOnMachines(t, threeNodesAnd+followsACrash+expect)
-		got, hasLimit := text(t, run, report.Options{}), expect != ""
+		run := reporttest.PlayOnMachines(t, threeNodesAnd+followsACrash+expect)
+		got, hasLimit := reporttest.Text(t, run, report.Options{}), expect != ""
 		hasLine, hasRow := strings.Contains(got, "\nTime "), strings.Contains(got, "\nSlowest ")
 		if hasLine == hasLimit || hasRow != hasLimit || (report.Remarks(run) == nil) != hasLimit {
 			t.Errorf("with %q: got the remarks %q and\n%s", expect, report.Remarks(run), got)
@@ -61,7 +62,7 @@ func TestAFailedLimitSaysWhatWasMeasured(t *testing.T) {
 
 		"[{at: day 2, crash: [a, b]}, {at: day 2, restart: everything}]": "a failover that began on day 2 00:00 waited for a repair",
 	} {
-		got := text(t, playOnMachines(t, threeNodesAnd+script+limitsBoth), report.Options{Width: 200})
+		got := reporttest.Text(t, reporttest.PlayOnMachines(t, threeNodesAnd+script+limitsBoth), report.Options{Width: 200})
 		if !strings.Contains(got, want) {
 			t.Errorf("want %q in\n%s", want, got)
 		}
@@ -69,13 +70,13 @@ func TestAFailedLimitSaysWhatWasMeasured(t *testing.T) {
 }
 
 func TestJSONHasTheSlowestTimes(t *testing.T) {
-	run := playOnMachines(t, threeNodesAnd+"[{at: 1h, say: Hello, by: c}, {at: 2h, crash: [a, b]}]")
+	run := reporttest.PlayOnMachines(t, threeNodesAnd+"[{at: 1h, say: Hello, by: c}, {at: 2h, crash: [a, b]}]")
 	read := func() map[string]map[string]*float64 {
 		var out bytes.Buffer
 		var got struct {
 			Slowest map[string]map[string]*float64 `json:"slowest"`
 		}
-		if err := writeJSON(&out, []report.Run{*run}); err != nil {
+		if err := reporttest.WriteJSON(&out, []report.Run{*run}); err != nil {
 			t.Fatal(err)
 		}
 		if err := json.Unmarshal(out.Bytes(), &got); err != nil {
@@ -101,7 +102,7 @@ func TestTheSlowestRowHasOnlyRaftTimes(t *testing.T) {
 
 		"[{say: Hello, by: c}, {at: day 2, crash: [a, b], for: 3d}]": "Slowest failover waited until day 5 00:00 · commit 0.0",
 	} {
-		got := text(t, playOnMachines(t, threeNodesAnd+script+limitsBoth), report.Options{Width: 200})
+		got := reporttest.Text(t, reporttest.PlayOnMachines(t, threeNodesAnd+script+limitsBoth), report.Options{Width: 200})
 		if !strings.Contains(got, want) || strings.Contains(got, "in Raft time, with") != strings.Contains(want, "commit") {
 			t.Errorf("want %q, and the clock only below a time, in\n%s", want, got)
 		}
@@ -110,12 +111,12 @@ func TestTheSlowestRowHasOnlyRaftTimes(t *testing.T) {
 
 func TestARunThatSkippedFaultsIsNotCalledFaultless(t *testing.T) {
 	for script, isFaultless := range map[string]bool{followsACrash: false, "[{say: Hello, by: c}]": true} {
-		s := parse(t, threeNodesAnd+script+limitsBoth)
+		s := reporttest.Parse(t, threeNodesAnd+script+limitsBoth)
 		r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
 		if err != nil {
 			t.Fatal(err)
 		}
-		got := text(t, &report.Run{Scenario: s, Seed: s.Seed, On: r.On, Report: r}, report.Options{})
+		got := reporttest.Text(t, &report.Run{Scenario: s, Seed: s.Seed, On: r.On, Report: r}, report.Options{})
 		if strings.Contains(got, "The run had no faults.") != isFaultless {
 			t.Errorf("with %s: got\n%s", script, got)
 		}
@@ -127,9 +128,9 @@ func TestTheLastLineCountsTheFailuresThatAreLeftOut(t *testing.T) {
 		limitsBoth: ": 2 technical expectations did not hold\n",
 		"\nexpect: [{slowest: failover, under: 9s}, {node: c, role: down}]": ": 1 technical expectation did not hold\n",
 	} {
-		run := playOnMachines(t, threeNodesAnd+followsACrash+expect)
+		run := reporttest.PlayOnMachines(t, threeNodesAnd+followsACrash+expect)
 		run.NoMachines = true
-		if got := text(t, run, report.Options{}); !strings.HasSuffix(got, want) {
+		if got := reporttest.Text(t, run, report.Options{}); !strings.HasSuffix(got, want) {
 			t.Errorf("want %q at the end of\n%s", want, got)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 // nodeStaysDown has 4 plans that pass, 8 that lapse because of a crash, and 8 that lapse because B does not answer.
@@ -18,16 +19,6 @@ script:
   - {at: 10min35s, crash: c}
 `
 
-func wantOnce(t *testing.T, output string, wanted ...string) {
-	t.Helper()
-	oneLine := strings.Join(strings.Fields(output), " ")
-	for _, want := range wanted {
-		if strings.Count(oneLine, want) != 1 {
-			t.Errorf("want %q once in:\n%s", want, output)
-		}
-	}
-}
-
 func TestManyFailedPlansHaveAShortResult(t *testing.T) {
 	var separate []string
 	for i := range 12 {
@@ -38,9 +29,9 @@ func TestManyFailedPlansHaveAShortResult(t *testing.T) {
 		"{plan: aid, outcome: adopted, node: everyone}": "on every node, aid-1 is adopted, and the same for aid-2 to aid-12",
 		strings.Join(separate, ", "):                    "The same expectation is not met for 7 more plans: aid-6 to aid-12.",
 	} {
-		run := playOnMachines(t, nodeStaysDown+"expect: ["+expect+"]\n")
-		_, result, _ := strings.Cut(text(t, run, report.Options{Width: 200}), "\nResult ")
-		wantOnce(t, result, want, "aid-5: CHANGED THE OUTCOME", "7 more plans LAPSED: aid-6 to aid-12",
+		run := reporttest.PlayOnMachines(t, nodeStaysDown+"expect: ["+expect+"]\n")
+		_, result, _ := strings.Cut(reporttest.Text(t, run, report.Options{Width: 200}), "\nResult ")
+		reporttest.WantOnce(t, result, want, "aid-5: CHANGED THE OUTCOME", "7 more plans LAPSED: aid-6 to aid-12",
 			"talk-1 lapsed; 7 more plans lapsed; aid-1 in force;",
 			"aid-5 lapsed, because the crash of C's node kept its consent from counting; "+
 				"a fault also changed the outcome of 7 more plans (lapsed)")
@@ -48,13 +39,13 @@ func TestManyFailedPlansHaveAShortResult(t *testing.T) {
 		if err := report.Summary(&summary, run, report.Options{Width: 200}); err != nil {
 			t.Fatal(err)
 		}
-		wantOnce(t, summary.String(), want, "Faults also affected aid-6 to aid-12.")
+		reporttest.WantOnce(t, summary.String(), want, "Faults also affected aid-6 to aid-12.")
 		if both := result + summary.String(); strings.Contains(both, "aid-9") {
 			t.Errorf("a plan in the middle of a range is named:\n%s", both)
 		}
 		run.Verbose = true
-		whole := text(t, run, report.Options{Width: 200})
-		wantOnce(t, whole, "aid-9 is adopted", "aid-9 lapsed, because")
+		whole := reporttest.Text(t, run, report.Options{Width: 200})
+		reporttest.WantOnce(t, whole, "aid-9 is adopted", "aid-9 lapsed, because")
 	}
 }
 
@@ -63,8 +54,8 @@ func TestAnExpectationKeepsTechnicalAndPoliticalFailuresApart(t *testing.T) {
 	for i := range 8 {
 		plans = append(plans, fmt.Sprint("talk-", i+1), fmt.Sprint("aid-", i+5))
 	}
-	run := playOnMachines(t, nodeStaysDown+"expect: [{plan: ["+strings.Join(plans, ", ")+"], outcome: adopted}]\n")
-	wantOnce(t, text(t, run, report.Options{Width: 200}),
+	run := reporttest.PlayOnMachines(t, nodeStaysDown+"expect: [{plan: ["+strings.Join(plans, ", ")+"], outcome: adopted}]\n")
+	reporttest.WantOnce(t, reporttest.Text(t, run, report.Options{Width: 200}),
 		"7 more plans (lapsed): talk-2 to talk-8 · aid-5: LAPSED", "7 more plans (lapsed): aid-6 to aid-12")
 }
 
@@ -76,12 +67,12 @@ procedure: {rule: unanimous, window: 20d}
 script:
   - {at: 0s, propose: aid, by: a, repeat: 9, every: 1d}
 `
-	run := play(t, parse(t, file))
+	run := reporttest.Play(t, reporttest.Parse(t, file))
 	all, _ := report.Warnings(run, []byte(file))
 	if len(all) != 1 {
 		t.Fatalf("want one warning, got %v", all)
 	}
-	wantOnce(t, all[0].Text, "aid-1 stays open", "(likewise for 8 more plans: aid-2 to aid-9)")
+	reporttest.WantOnce(t, all[0].Text, "aid-1 stays open", "(likewise for 8 more plans: aid-2 to aid-9)")
 	run.Verbose = true
 	whole, _ := report.Warnings(run, []byte(file))
 	if len(whole) != 9 || whole[8].Cure != all[0].Cure {
@@ -90,44 +81,37 @@ script:
 }
 
 func TestManyAgreementsWithOneValueShareARow(t *testing.T) {
-	run := play(t, parse(t, `format: 2
+	run := reporttest.Play(t, reporttest.Parse(t, `format: 2
 capitals: [a, b]
 script:
   - {at: 0s, propose: aid, terms: {food: rice}, by: everyone, repeat: 8, every: 1s}
 `))
-	_, table, _ := strings.Cut(text(t, run, report.Options{}), "Terms in force")
-	wantOnce(t, table, "rice aid-1 v1", " v1 ", "7 more agreements set food to rice: aid-2 to aid-8.")
+	_, table, _ := strings.Cut(reporttest.Text(t, run, report.Options{}), "Terms in force")
+	reporttest.WantOnce(t, table, "rice aid-1 v1", " v1 ", "7 more agreements set food to rice: aid-2 to aid-8.")
 }
 
-// consenting begins a file in which every capital consents to every plan.
-const consenting = `format: 2
-capitals: {a: {policy: consent}, b: {policy: consent}, c: {policy: consent}}
-procedure: {rule: majority, window: 8s}
-script:
-`
-
 func TestTheLastLineCountsAllPlansInForce(t *testing.T) {
-	const stream = consenting + "  - {at: 0s, repeat: 12, every: 5s, propose: w, by: b}\n"
+	const stream = reporttest.Consenting + "  - {at: 0s, repeat: 12, every: 5s, propose: w, by: b}\n"
 	for crash, want := range map[string]string{
 		"52s": "12 plans in force in total; w-12 in force with C bound",
 		"42s": "12 plans in force in total; w-10, w-11 and w-12 in force with C bound",
 	} {
-		run := playOnMachines(t, stream+"  - {at: "+crash+", crash: a, for: 30s}\n")
-		wantOnce(t, text(t, run, report.Options{Width: 300}), want)
+		run := reporttest.PlayOnMachines(t, stream+"  - {at: "+crash+", crash: a, for: 30s}\n")
+		reporttest.WantOnce(t, reporttest.Text(t, run, report.Options{Width: 300}), want)
 	}
 }
 
 func TestLostProposalsAreToldByTheirPlans(t *testing.T) {
-	got := text(t, playOnMachines(t, consenting+`  - {at: 0s, repeat: 8, every: 5s, propose: w, by: a, retry: false}
+	got := reporttest.Text(t, reporttest.PlayOnMachines(t, reporttest.Consenting+`  - {at: 0s, repeat: 8, every: 5s, propose: w, by: a, retry: false}
   - {at: 12s, cut: {from: b, to: [a]}, for: 10s}
   - {at: 12s, cut: {from: c, to: [a]}, for: 10s}
 expect: [{plan: w, outcome: adopted}]
 `), report.Options{Width: 300})
-	wantOnce(t, got, "No node stored A's proposal (w-4) and A's proposal (w-5)",
+	reporttest.WantOnce(t, got, "No node stored A's proposal (w-4) and A's proposal (w-5)",
 		"the proposal of w-4 was not committed · the proposal of w-5 was not committed")
 }
 
 func TestAPlanThatOneCopyLacksWasStillProposed(t *testing.T) {
-	run := playOnMachines(t, nodeStaysDown+"expect: [{plan: aid-12, outcome: lapsed, node: everyone}]\n")
-	wantOnce(t, text(t, run, report.Options{Width: 300}), "on C's node, aid-12 is not in the record")
+	run := reporttest.PlayOnMachines(t, nodeStaysDown+"expect: [{plan: aid-12, outcome: lapsed, node: everyone}]\n")
+	reporttest.WantOnce(t, reporttest.Text(t, run, report.Options{Width: 300}), "on C's node, aid-12 is not in the record")
 }

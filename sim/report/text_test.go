@@ -1,6 +1,7 @@
 package report_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -10,6 +11,7 @@ import (
 
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 func TestLinesFitTheWidth(t *testing.T) {
@@ -25,7 +27,7 @@ func TestLinesFitTheWidth(t *testing.T) {
 			}
 			r.Scenario.About = comment
 		}
-		for _, line := range strings.Split(text(t, run, report.Options{Width: width})+story(t, run, report.Options{Width: width}), "\n") {
+		for _, line := range strings.Split(reporttest.Text(t, run, report.Options{Width: width})+reporttest.Story(t, run, report.Options{Width: width}), "\n") {
 			if n := ansi.StringWidth(line); n > width {
 				rt.Fatalf("a line has %d columns, want at most %d: %q", n, width, line)
 			}
@@ -40,7 +42,7 @@ func TestLinesFitTheWidth(t *testing.T) {
 func TestWidthByRunewidth(t *testing.T) {
 	measure := runewidth.Condition{}
 	for name, run := range cases() {
-		for _, line := range strings.Split(text(t, run, report.Options{}), "\n") {
+		for _, line := range strings.Split(reporttest.Text(t, run, report.Options{}), "\n") {
 			if n := measure.StringWidth(line); n > 80 {
 				t.Errorf("%s: a line has %d columns, want at most 80: %s", name, n, line)
 			}
@@ -50,7 +52,7 @@ func TestWidthByRunewidth(t *testing.T) {
 
 func TestColourOnlyAddsCodes(t *testing.T) {
 	for name, run := range cases() {
-		dull, bright := text(t, run, report.Options{}), text(t, run, report.Options{Colour: true})
+		dull, bright := reporttest.Text(t, run, report.Options{}), reporttest.Text(t, run, report.Options{Colour: true})
 		if strings.Contains(dull, "\x1b") || !strings.Contains(bright, "\x1b") || ansi.Strip(bright) != dull {
 			t.Errorf("%s: want the report with colours to be the report without colours plus escape codes; got with colours\n%q\nand without\n%q", name, bright, dull)
 		}
@@ -59,7 +61,7 @@ func TestColourOnlyAddsCodes(t *testing.T) {
 
 func TestOnlyMachineLinesBeginWithTilde(t *testing.T) {
 	for name, run := range cases() {
-		body, _, _ := strings.Cut(story(t, run, report.Options{}), "\nExpectations and checks")
+		body, _, _ := strings.Cut(reporttest.Story(t, run, report.Options{}), "\nExpectations and checks")
 		body = body[:strings.LastIndex("\n\n"+body, "\n\n")] // without the last line, which can be wrapped
 		for _, line := range strings.Split(body, "\n") {
 			marked := strings.HasPrefix(line, "~ ")
@@ -71,21 +73,6 @@ func TestOnlyMachineLinesBeginWithTilde(t *testing.T) {
 			if marked && strings.Contains(line, "VETOED") {
 				t.Errorf("%s: the line %q is about politics, but begins with ~", name, line)
 			}
-		}
-	}
-}
-
-// checkText checks that a text has each wanted part, and none that begins with "!". It ignores
-// indentation and the width of columns.
-func checkText(t *testing.T, got string, parts ...string) {
-	t.Helper()
-	plain := ""
-	for line := range strings.Lines(got) {
-		plain += strings.Join(strings.Fields(line), " ") + "\n"
-	}
-	for _, part := range parts {
-		if part, not := strings.CutPrefix(part, "!"); strings.Contains(plain, part) == not {
-			t.Errorf("the report has %q: %t, want %t:\n%s", part, not, !not, got)
 		}
 	}
 }
@@ -114,23 +101,53 @@ func TestSentencesAreTrueAndWhole(t *testing.T) {
 			"no verifiers to check this accusation.", "!was violated", "!violation by North is on record",
 			"want: on 2", "got: “The truce”: COLLAPSED on 3 January 2025", "!19d", "!20d"},
 	} {
-		t.Run(name, func(t *testing.T) { checkText(t, unwrapped(t, playDirect(t, "sentences/"+name)), parts...) })
+		t.Run(name, func(t *testing.T) {
+			reporttest.CheckText(t, reporttest.Unwrapped(t, reporttest.PlayDirect(t, "testdata/sentences/"+name+".yaml")), parts...)
+		})
 	}
 }
 
 func TestShortAndVerbose(t *testing.T) {
-	run := playDirect(t, "one-month-truce")
+	run := reporttest.PlayDirect(t, "one-month-truce")
 	r, err := sim.Play(t.Context(), run.Scenario, sim.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	run.Report, run.On, run.NoMachines = r, r.On, false
-	if got := text(t, run, report.Options{}); strings.Count(got, "\n") > 61 {
+	if got := reporttest.Text(t, run, report.Options{}); strings.Count(got, "\n") > 61 {
 		t.Errorf("the report has %d lines, want at most 61:\n%s", strings.Count(got, "\n"), got)
 	}
-	if got := text(t, run, report.Options{Width: 1000}); strings.Count(got, "The truce of London and Paris") != 1 {
+	if got := reporttest.Text(t, run, report.Options{Width: 1000}); strings.Count(got, "The truce of London and Paris") != 1 {
 		t.Errorf("want the title of the plan once:\n%s", got)
 	}
 	run.Verbose = true
-	checkText(t, unwrapped(t, run), "No attacks along the front line: yes\n", "consent (3): London, Paris and Kyiv", "has expired", "election-safety", "is the Raft leader")
+	reporttest.CheckText(t, reporttest.Unwrapped(t, run), "No attacks along the front line: yes\n", "consent (3): London, Paris and Kyiv", "has expired", "election-safety", "is the Raft leader")
+}
+
+func TestWhereARunShowsTheTermsInForce(t *testing.T) {
+	run := reporttest.Play(t, reporttest.Parse(t, "horizon: 10d\n"+reporttest.TwoBuffers+"  - {at: day 4, consent: border, by: south}\n"))
+	run.NoMachines = false // so that it has a last line
+	const note = "truce and border give buffer different values. Both bind South."
+	for _, got := range []string{reporttest.Text(t, run, reporttest.WideRows), reporttest.Story(t, run, reporttest.WideRows)} {
+		lines := strings.Split(strings.TrimSpace(got), "\n")
+		if at := slices.Index(lines, "Terms in force"); at < 0 || !strings.Contains(lines[at+5], note) {
+			t.Errorf("want three rows and a note in\n%s", got)
+		}
+		if !strings.HasPrefix(lines[len(lines)-1], "played") {
+			t.Errorf("the last line has changed in\n%s", got)
+		}
+	}
+	var quiet strings.Builder
+	if err := report.Summary(&quiet, run, reporttest.WideRows); err != nil || strings.Contains(quiet.String(), "buffer") {
+		t.Errorf("the summary is %q, error %v", &quiet, err)
+	}
+	got := reporttest.JSONText(t, run)
+	for _, want := range []string{
+		`"in_force":{"terms":[{"term":"buffer",`,
+		`"contradictions":[{"plans":["truce","border"],"terms":["buffer"],"capitals":["south"]}]`,
+	} {
+		if !strings.Contains(got, want) {
+			t.Errorf("%s is missing in\n%s", want, got)
+		}
+	}
 }

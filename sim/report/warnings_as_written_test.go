@@ -1,7 +1,6 @@
 package report_test
 
 import (
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -9,10 +8,10 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 // typings has ways to type a value, no two of which are the same words.
@@ -78,7 +77,7 @@ func TestAFileMeansWhatItSays(t *testing.T) {
 	for seed := range depth.Cases(500) {
 		w := randomWritten(seed)
 		file := strings.Join(w.lines, "\n")
-		r := playWritten(t, file, seed%25 == 0)
+		r := reporttest.PlayWritten(t, file, seed%25 == 0)
 		words, present := wording.WordsIn(r.Scenario), ""
 		for _, item := range r.Timeline {
 			m := item.Move
@@ -103,28 +102,4 @@ func TestAFileMeansWhatItSays(t *testing.T) {
 	if waited < depth.Floor(50) {
 		t.Errorf("a move waited for its text in only %d scripts", waited)
 	}
-}
-
-// playWritten plays a file with its faults, on Raft if that is asked for or needed.
-func playWritten(t testing.TB, file string, onRaft bool) *sim.Report {
-	t.Helper()
-	s, err := scenarios.Parse("", []byte(file))
-	if err != nil {
-		t.Fatalf("%v\n%s", err, file)
-	}
-	var r *sim.Report
-	if !onRaft {
-		program, wrong := sim.Compile(s)
-		if wrong != nil {
-			t.Fatal(wrong)
-		}
-		r, err = program.PlayFaults(s.Seed)
-	}
-	if onRaft || errors.Is(err, sim.ErrNeedsRaft) {
-		r, err = sim.Play(t.Context(), s, sim.Options{})
-	}
-	if err != nil || !r.ChecksHeld() {
-		t.Fatalf("the run or a check failed: %v\n%s", err, file)
-	}
-	return r
 }

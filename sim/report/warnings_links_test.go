@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 func TestABadLinkWithoutTimeToActGetsAWarning(t *testing.T) {
@@ -23,7 +24,7 @@ func TestABadLinkWithoutTimeToActGetsAWarning(t *testing.T) {
 		"[{slow: b, by: 20ms}, {say: Hello, by: b" + expects: false,
 	} {
 		file := threeNodesAnd + script
-		all, _ := report.Warnings(playOnMachines(t, file), []byte(file))
+		all, _ := report.Warnings(reporttest.PlayOnMachines(t, file), []byte(file))
 		got := len(all) == 1 && strings.Contains(all[0].Cure, "settle: 5s")
 		if got != warns {
 			t.Errorf("%s\ngets the warnings %v", script, all)

@@ -15,18 +15,12 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
-
-// scriptedFile returns a file whose steps, after the proposal, begin in line 6.
-func scriptedFile(procedure, steps, rest string) string {
-	return "capitals: [north, south, isle]\nprocedure: {" + procedure + "}\n" +
-		"plans: {truce: {terms: {buffer: 20 km}, lasts: 35d}, pause: {terms: {line: 1967 borders}}}\n" +
-		"script:\n  - {at: 0h, propose: truce, by: isle}\n  - {" + strings.ReplaceAll(steps, "; ", "}\n  - {") + "}\n" + rest
-}
 
 // toldOf plays a file, and returns the outcomes of the proposed plans, and a line for each warning.
 func toldOf(t *testing.T, file string) (outcomes, warnings string) {
-	r := playWritten(t, file, false)
+	r := reporttest.PlayWritten(t, file, false)
 	run := &report.Run{Scenario: r.Scenario, Report: r}
 	all, _ := report.Warnings(run, []byte(file))
 	if w := report.OldDefault(t.Context(), run, []byte(file)); w != nil {
@@ -92,7 +86,7 @@ func TestEachStepIsAccountedFor(t *testing.T) {
 		"a restart of all for one":  {all, "at: 1d, crash: south; at: 2d, restart: all", "", "lapsed", ""},
 	} {
 		for line, want := range map[string]string{"": x.old, "format: 2\n": cmp.Or(x.now, x.old)} {
-			outcomes, warnings := toldOf(t, scriptedFile(x.procedure, x.steps, x.rest+line))
+			outcomes, warnings := toldOf(t, reporttest.ScriptedFile(x.procedure, x.steps, x.rest+line))
 			if !regexp.MustCompile("^" + want + "$").MatchString(outcomes + warnings) {
 				t.Errorf("%s, with %q: got\n%s%s\nwant\n%s", name, line, outcomes, warnings, want)
 			}
@@ -122,7 +116,7 @@ func TestTheLibraryHasNoWarnings(t *testing.T) {
 func TestALongerRunIsNoHarm(t *testing.T) {
 	steps := "at: 1d, consent: truce, by: [north, south]; at: 2d, crash: north; at: 3d, propose: pause, by: isle; " +
 		"at: 4d, consent: pause, by: [south, north]"
-	r := playWritten(t, scriptedFile("rule: majority, veto: south, window: 45d", steps, "format: 2"), false)
+	r := reporttest.PlayWritten(t, reporttest.ScriptedFile("rule: majority, veto: south, window: 45d", steps, "format: 2"), false)
 	if truce := account.Of(r)[0]; truce.View.Agreement.Status != terms.Expired || truce.Cause != account.Parties {
 		t.Errorf("the truce is %s, decided by %s", truce.View.Agreement.Status, truce.Cause)
 	}
@@ -141,7 +135,7 @@ func BenchmarkFormat2(b *testing.B) {
 					i := (turn + len(ratios)) % 2 // each goes first as often
 					line := []string{"", "format: 2"}[i]
 					began := time.Now()
-					playWritten(b, scriptedFile("rule: majority, veto: south, window: 5d", steps, rest+line), true)
+					reporttest.PlayWritten(b, reporttest.ScriptedFile("rule: majority, veto: south, window: 5d", steps, rest+line), true)
 					took[i] = time.Since(began)
 				}
 				ratios = append(ratios, float64(took[1])/float64(took[0]))
@@ -163,7 +157,7 @@ func TestAPolicyThatVotesFirstGetsAWarning(t *testing.T) {
 		{"{replies_in: 4d}", "veto", "", false},
 		{"consent", "consent", "expect: [{recorded: consent, by: south}]", false},
 	} {
-		file := scriptedFile("rule: unanimous, window: 5d", "at: 3d, "+c.verb+": truce, by: south", c.rest)
+		file := reporttest.ScriptedFile("rule: unanimous, window: 5d", "at: 3d, "+c.verb+": truce, by: south", c.rest)
 		file = strings.Replace(file, "[north, south, isle]", "{north: {policy: consent}, south: {policy: "+c.policy+"}, isle: {}}", 1)
 		if _, got := toldOf(t, file); strings.Contains(got, "by South comes after the capital has already voted automatically") != c.warns {
 			t.Errorf("%+v: got %q", c, got)
@@ -178,10 +172,10 @@ func TestUntilPlaysLikeFor(t *testing.T) {
 		first, days := 2+random.IntN(2), 2+random.IntN(4)
 		fileWith := func(end string) string {
 			steps := fmt.Sprintf("at: day %d, %s, %s; at: day 3 12:00, consent: truce, by: [north, south]", first, faults[seed%4], end)
-			return scriptedFile("rule: unanimous, window: 5d", steps, "format: 2\n")
+			return reporttest.ScriptedFile("rule: unanimous, window: 5d", steps, "format: 2\n")
 		}
-		short := playWritten(t, fileWith(fmt.Sprintf("until: day %d", first+days-1)), true)
-		long := playWritten(t, fileWith(fmt.Sprintf("for: %dd", days)), true)
+		short := reporttest.PlayWritten(t, fileWith(fmt.Sprintf("until: day %d", first+days-1)), true)
+		long := reporttest.PlayWritten(t, fileWith(fmt.Sprintf("for: %dd", days)), true)
 		if short.RecordHash != long.RecordHash {
 			t.Errorf("seed %d: the records differ", seed)
 		}
@@ -206,7 +200,7 @@ func TestStepsThatDoLessThanTheySay(t *testing.T) {
 		"at: 1d, extend: truce, for: 3d, by: isle":                     "\n6: .*refused.*call: truce.*",
 		adopted + "when: truce, after: 2d, crash: south, until: day 3": "\n7: .*end time has already passed.*",
 	} {
-		_, got := toldOf(t, scriptedFile("rule: unanimous, window: 5d", steps, "format: 2\n"))
+		_, got := toldOf(t, reporttest.ScriptedFile("rule: unanimous, window: 5d", steps, "format: 2\n"))
 		if !regexp.MustCompile("^" + want + "$").MatchString(got) {
 			t.Errorf("%s: got %q, want %q", steps, got, want)
 		}
@@ -223,7 +217,7 @@ func TestSlowThatReplacesALongerDelay(t *testing.T) {
 		first + "; at: 3d, slow: [north, isle], by: 10ms":   false,
 		first + "; at: 3d, slow: [north, south], by: 220ms": false,
 	} {
-		_, got := toldOf(t, scriptedFile("rule: unanimous, window: 5d", steps, ""))
+		_, got := toldOf(t, reporttest.ScriptedFile("rule: unanimous, window: 5d", steps, ""))
 		if strings.Contains(got, "replaces the delay of 200ms") != isTold {
 			t.Errorf("%s: got the warnings %q", steps, got)
 		}
@@ -233,7 +227,7 @@ func TestSlowThatReplacesALongerDelay(t *testing.T) {
 func TestALateAmendmentIsToldToReplaceOnlyAnAgreement(t *testing.T) {
 	for verb, want := range map[string]bool{"consent": true, "object": false} {
 		steps := "at: 1h, " + verb + ": truce, by: [north, south]; at: 9d, amend: truce, set: {buffer: 5 km}, by: south"
-		_, got := toldOf(t, scriptedFile("rule: unanimous, window: 5d", steps, ""))
+		_, got := toldOf(t, reporttest.ScriptedFile("rule: unanimous, window: 5d", steps, ""))
 		if !strings.Contains(got, "before the vote closes") || strings.Contains(got, `"replaces: truce"`) != want {
 			t.Errorf("after %s, got %s", verb, got)
 		}

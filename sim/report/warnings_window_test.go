@@ -10,14 +10,15 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 // printedFor plays a file, and returns its report in a terminal of 80 columns, followed by the advice of its warnings.
 func printedFor(t *testing.T, file string, verbose bool) (*report.Run, string) {
 	t.Helper()
-	r := playWritten(t, file, false)
+	r := reporttest.PlayWritten(t, file, false)
 	run := &report.Run{Scenario: r.Scenario, Report: r, Source: file, Verbose: verbose}
-	out := text(t, run, report.Options{Width: 80})
+	out := reporttest.Text(t, run, report.Options{Width: 80})
 	warnings, _ := report.Warnings(run, []byte(file))
 	for _, w := range warnings {
 		out += w.Cure + "\n"

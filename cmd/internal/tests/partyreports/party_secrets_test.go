@@ -15,6 +15,7 @@ import (
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 	"github.com/parley-sim/parley/sim/trace"
 )
 
@@ -70,10 +71,10 @@ func everythingFor(t *testing.T, run *report.Run, party string) string {
 		t.Fatal(err)
 	}
 	var b bytes.Buffer
-	b.WriteString(unwrapped(t, version))
+	b.WriteString(reporttest.Unwrapped(t, version))
 	version.Verbose = true
-	b.WriteString(unwrapped(t, version))
-	if err := writeJSON(&b, []report.Run{*version}); err != nil {
+	b.WriteString(reporttest.Unwrapped(t, version))
+	if err := reporttest.WriteJSON(&b, []report.Run{*version}); err != nil {
 		t.Fatal(err)
 	}
 	if err := page.Write(&b, "", &page.Run{Run: &trace.Run{Scenario: run.Scenario, Seed: run.Seed, On: run.On, Report: run.Report}, For: party}); err != nil {
@@ -84,7 +85,7 @@ func everythingFor(t *testing.T, run *report.Run, party string) string {
 
 func TestVersionOfAPartyKeepsOthersSecrets(t *testing.T) {
 	told := 0 // scenarios in which the whole report shows the change
-	eachScenario(t, func(t *testing.T, parse func() *model.Scenario) {
+	reporttest.EachScenario(t, func(t *testing.T, parse func() *model.Scenario) {
 		a, b := parse(), parse()
 		if len(a.Plans) == 0 {
 			return
@@ -94,14 +95,14 @@ func TestVersionOfAPartyKeepsOthersSecrets(t *testing.T) {
 			party = a.Parties[i].Capital
 		}
 		changeSecrets(b, party)
-		x, y := play(t, a), play(t, b)
+		x, y := reporttest.Play(t, a), reporttest.Play(t, b)
 		if answers(x) != answers(y) {
 			return
 		}
 		if !reflect.DeepEqual(report.Steps(x), report.Steps(y)) {
 			told++
 		}
-		if d := firstDifference(everythingFor(t, x, party), everythingFor(t, y, party)); d != "" {
+		if d := reporttest.FirstDifference(everythingFor(t, x, party), everythingFor(t, y, party)); d != "" {
 			t.Errorf("the version for %s changes with the secrets of others:\n%s", party, d)
 		}
 		version, _ := x.For(party)
@@ -119,14 +120,14 @@ func TestVersionOfAPartyKeepsOthersSecrets(t *testing.T) {
 // wantNoSecret looks for the planted word zzq in all that is written for some parties, or else for each.
 func wantNoSecret(t *testing.T, src string, tabledWord string, parties ...string) {
 	t.Helper()
-	run := play(t, parse(t, src))
+	run := reporttest.Play(t, reporttest.Parse(t, src))
 	if parties == nil {
 		parties = []string{"north", "south", "isle", model.Everyone}
 	}
 	for _, party := range parties {
 		outputs := []string{everythingFor(t, run, party)}
 		for _, format := range []string{"md", "html", "csv"} {
-			x, err := editor.ExportScenario(t.Context(), parse(t, src), editor.ExportOptions{Format: format, Reader: party})
+			x, err := editor.ExportScenario(t.Context(), reporttest.Parse(t, src), editor.ExportOptions{Format: format, Reader: party})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -196,7 +197,7 @@ script:
 `
 	wantNoSecret(t, strings.Replace(src, "needs: [{zzq-pay: true}]", "red_lines: [{zone: none}]", 1), "Wide")
 	wantNoSecret(t, src, "Wide")
-	if got := everythingFor(t, play(t, parse(t, strings.Replace(src, "needs: [{zzq-pay: true}]", "red_lines: [{zone: none}]", 1))), "isle"); !strings.Contains(got, "ADOPTED") {
+	if got := everythingFor(t, reporttest.Play(t, reporttest.Parse(t, strings.Replace(src, "needs: [{zzq-pay: true}]", "red_lines: [{zone: none}]", 1))), "isle"); !strings.Contains(got, "ADOPTED") {
 		t.Errorf("the bargainers have not agreed on the value of the working text")
 	}
 }
@@ -253,7 +254,7 @@ procedure: {rule: unanimous, window: 5d}
 plans: {truce: {title: Fallback plan, terms: {zone: wide}}}
 script: [{at: day 1, propose: truce, by: north}]
 `
-	x, err := editor.ExportScenario(t.Context(), parse(t, file), editor.ExportOptions{Format: "csv", Reader: "south"})
+	x, err := editor.ExportScenario(t.Context(), reporttest.Parse(t, file), editor.ExportOptions{Format: "csv", Reader: "south"})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,13 +5,16 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
+
+const reportData = "../../../../sim/report/testdata/"
 
 func TestVersionForAParty(t *testing.T) {
 	if testing.Short() {
 		t.Skip("NOT RUN with -short: all outputs for five readers")
 	}
-	run := playDirect(t, "sentences/secrets-shown-to-parties")
+	run := reporttest.PlayDirect(t, reportData+"sentences/secrets-shown-to-parties.yaml")
 	north := []string{"walk-away of 7", "4 points for “observers: un”"}
 	south := []string{"more than 2,000", "SECRETBRIEF"}
 	for party, own := range map[string][]string{"north": north, "south": south, "isle": nil, model.Everyone: nil} {
@@ -22,11 +25,11 @@ func TestVersionForAParty(t *testing.T) {
 		if party != "south" {
 			parts = append(parts, "!2,000", "!than 2000", "!SECRETBRIEF")
 		}
-		checkText(t, everythingFor(t, run, party), parts...)
+		reporttest.CheckText(t, everythingFor(t, run, party), parts...)
 	}
 	if _, err := run.For(""); err == nil {
 		t.Error("For accepts an empty id")
 	}
-	checkText(t, everythingFor(t, run, model.Everyone), "!Offers are public")
-	checkText(t, everythingFor(t, playDirect(t, "bargained"), model.Everyone), "Offers are public")
+	reporttest.CheckText(t, everythingFor(t, run, model.Everyone), "!Offers are public")
+	reporttest.CheckText(t, everythingFor(t, reporttest.PlayDirect(t, reportData+"bargained.yaml"), model.Everyone), "Offers are public")
 }

@@ -14,6 +14,8 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/simtest/grown"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 	"github.com/parley-sim/parley/sim/trace"
 )
 
@@ -49,11 +51,11 @@ func everyOutput(t *testing.T, run *report.Run) string {
 func TestAReportNamesTheRunThatWasPlayed(t *testing.T) {
 	for _, n := range depth.Seeds[uint64](20, 2, 3) {
 		random := rand.New(rand.NewPCG(n, 2))
-		source := randomScenario(random.Uint64())
-		for !isValid(source) {
-			source = randomScenario(random.Uint64())
+		source := grown.Eventful(random.Uint64())
+		for !reporttest.IsValid(source) {
+			source = grown.Eventful(random.Uint64())
 		}
-		s := parse(t, source+"seed: 5\n")
+		s := reporttest.Parse(t, source+"seed: 5\n")
 		seed := random.Int64N(1000) * int64(n%3) // every third seed is 0
 		played, err := sim.Play(t.Context(), s, sim.Options{Seed: &seed, On: []sim.Backend{sim.Direct, sim.Virtual}[n%2]})
 		if err != nil {
@@ -68,7 +70,7 @@ func TestAReportNamesTheRunThatWasPlayed(t *testing.T) {
 			run.Report, run.Verbose = played, whole.Verbose
 			given := run
 			if got := everyOutput(t, &run); got != want {
-				t.Fatalf("case %d, seed %d: the outputs differ from those of a complete Run: %.300s", n, seed, firstDifference(got, want))
+				t.Fatalf("case %d, seed %d: the outputs differ from those of a complete Run: %.300s", n, seed, reporttest.FirstDifference(got, want))
 			}
 			if run != given {
 				t.Fatalf("case %d: the caller's Run was changed", n)

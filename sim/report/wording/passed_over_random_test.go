@@ -1,4 +1,4 @@
-package report_test
+package wording_test
 
 import (
 	"encoding/json"
@@ -14,6 +14,7 @@ import (
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 var vetoCapitals = []string{"oslo", "rome", "bern", "riga"}
@@ -52,7 +53,7 @@ procedure:
 
 func playWithFaults(t *testing.T, src string) *report.Run {
 	t.Helper()
-	s := parse(t, src)
+	s := reporttest.Parse(t, src)
 	r, err := sim.Play(t.Context(), s, sim.Options{})
 	if err != nil {
 		t.Fatal(err)
@@ -181,7 +182,7 @@ func TestTheResultNamesExactlyTheVetoHoldersThatWerePassedOver(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, version := range []*report.Run{run, redacted} {
-			out := text(t, version, wideRows)
+			out := reporttest.Text(t, version, reporttest.WideRows)
 			if got := adoptedWithout[[]missedVote](t, version); !slices.Equal(got, want) {
 				t.Fatalf("seed %d: got %v, want %v\n%s\n%s", seed, got, want, src, out)
 			}

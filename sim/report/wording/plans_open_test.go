@@ -1,4 +1,4 @@
-package report_test
+package wording_test
 
 import (
 	"regexp"
@@ -7,14 +7,8 @@ import (
 
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
-
-// reportOf plays a file, and returns the run and its report without line breaks.
-func reportOf(t *testing.T, file string) (*report.Run, string) {
-	r := playWritten(t, file, false)
-	run := &report.Run{Scenario: r.Scenario, Report: r}
-	return run, strings.Join(strings.Fields(text(t, run, report.Options{})), " ")
-}
 
 func TestOpenVoteSaysWhatItWaitsFor(t *testing.T) {
 	const north, veto = "at: 1d, consent: truce, by: north", "rule: majority, veto: north"
@@ -39,14 +33,14 @@ func TestOpenVoteSaysWhatItWaitsFor(t *testing.T) {
 		"a condition": {veto, north + "; at: 2d, consent: truce, by: south, if: {plan: pause, is: adopted}",
 			"waiting for South.* does not count until its condition is met.*ends when each voter has a vote that counts"},
 	} {
-		if _, got := reportOf(t, scriptedFile(c.procedure, c.steps, "")); !regexp.MustCompile(c.want).MatchString(got) {
+		if _, got := reporttest.ReportOf(t, reporttest.ScriptedFile(c.procedure, c.steps, "")); !regexp.MustCompile(c.want).MatchString(got) {
 			t.Errorf("%s: got %s\nwant %s", name, got, c.want)
 		}
 	}
 }
 
 func TestOpenVoteOnAClusterNamesTheCommand(t *testing.T) {
-	run, _ := reportOf(t, scriptedFile("rule: majority, veto: north", "at: 1d, consent: truce, by: north", ""))
+	run, _ := reporttest.ReportOf(t, reporttest.ScriptedFile("rule: majority, veto: north", "at: 1d, consent: truce, by: north", ""))
 	words := wording.WordsForCommands(&run.Scenario.Charter)
 	for i := range run.Report.Record {
 		words.Take(&run.Report.Record[i])
@@ -67,7 +61,7 @@ func TestPlanLineWaitsOnlyIfThePlanCanPass(t *testing.T) {
 		"consent": "; waiting for South",
 		"veto":    "; cannot pass as the votes stand; no vote recorded from South",
 	} {
-		run, _ := reportOf(t, scriptedFile("rule: majority, veto: north", "at: 1d, "+verb+": truce, by: north", ""))
+		run, _ := reporttest.ReportOf(t, reporttest.ScriptedFile("rule: majority, veto: north", "at: 1d, "+verb+": truce, by: north", ""))
 		words := wording.WordsForCommands(&run.Scenario.Charter)
 		for i := range run.Report.Record {
 			words.Take(&run.Report.Record[i])

@@ -1,4 +1,4 @@
-package report_test
+package wording_test
 
 import (
 	"encoding/json"
@@ -9,6 +9,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 const (
@@ -64,11 +65,11 @@ func TestTheResultSaysHowAVetoHolderWasPassedOver(t *testing.T) {
 			run := playTruce(t, romeHasVeto, c.steps)
 			var plans strings.Builder
 			for _, v := range run.Report.Plans {
-				if err := report.WriteVotes(wording.WordsFor(run.Report), &plans, &v, nil, wideRows); err != nil {
+				if err := report.WriteVotes(wording.WordsFor(run.Report), &plans, &v, nil, reporttest.WideRows); err != nil {
 					t.Fatal(err)
 				}
 			}
-			for _, out := range []string{text(t, run, wideRows), plans.String()} {
+			for _, out := range []string{reporttest.Text(t, run, reporttest.WideRows), plans.String()} {
 				if got := labelled(out, "Veto"); got != c.want || !strings.Contains(out, "IN FORCE") {
 					t.Errorf("got %q, want %q in an adopted plan", got, c.want)
 				}
@@ -79,7 +80,7 @@ func TestTheResultSaysHowAVetoHolderWasPassedOver(t *testing.T) {
 
 func TestHoldersThatWerePassedOverAlikeShareASentence(t *testing.T) {
 	run := playTruce(t, "rule: {yes: 2}, veto: [rome, riga], window: 5d", vetoZone+narrowZone+restoreZone+bernAgrees+"call: truce, by: bern")
-	if want := "Rome and Riga have a veto, but Bern closed the vote without them."; !strings.Contains(text(t, run, wideRows), want) {
+	if want := "Rome and Riga have a veto, but Bern closed the vote without them."; !strings.Contains(reporttest.Text(t, run, reporttest.WideRows), want) {
 		t.Errorf("the report lacks %q", want)
 	}
 	const want = `[{"capital":"rome","closed":"call","caller":"bern","vetoed":{"plan":"truce","version":1,"unchanged":["zone"]}},` +
@@ -91,7 +92,7 @@ func TestHoldersThatWerePassedOverAlikeShareASentence(t *testing.T) {
 
 func TestAHolderThatWasPassedOverIsNotSaidToHaveNoVeto(t *testing.T) {
 	run := playTruce(t, "stages: [{rule: {yes: 2}}, {"+romeHasVeto+"}]", vetoZone+bernAgrees+"consent: truce, by: [oslo, bern]")
-	got := labelled(text(t, run, wideRows), "Why", "Veto")
+	got := labelled(reporttest.Text(t, run, reporttest.WideRows), "Why", "Veto")
 	if !strings.Contains(got, "Rome had no veto when it tried") || !strings.Contains(got, "Rome has a veto in stage 2") {
 		t.Error(got)
 	}
@@ -100,7 +101,7 @@ func TestAHolderThatWasPassedOverIsNotSaidToHaveNoVeto(t *testing.T) {
 func TestAHolderThatWasPassedOverCanConsentInALaterStage(t *testing.T) {
 	run := playTruce(t, "stages: [{"+romeHasVeto+"}, {rule: {yes: 1}}]", bernAgrees+"at: day 9, consent: truce, by: rome")
 	const want = "Rome has a veto in stage 1, but v1 passed that stage without its vote; it consented in a later stage."
-	if got := labelled(text(t, run, wideRows), "Veto"); got != want {
+	if got := labelled(reporttest.Text(t, run, reporttest.WideRows), "Veto"); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -108,7 +109,7 @@ func TestAHolderThatWasPassedOverCanConsentInALaterStage(t *testing.T) {
 func TestAnEarlierConsentIsNotWhySilenceCounted(t *testing.T) {
 	run := playTruce(t, romeHasVeto+", silence: consent", vetoZone+narrowZone+"consent: truce, by: rome;"+restoreZone)
 	const want = "for Rome; it had consented to version 2, but that does not count in this vote."
-	if got := labelled(text(t, run, wideRows), "Why"); !strings.Contains(got, want) {
+	if got := labelled(reporttest.Text(t, run, reporttest.WideRows), "Why"); !strings.Contains(got, want) {
 		t.Errorf("%q is missing in %q", want, got)
 	}
 }
@@ -149,7 +150,7 @@ func TestAnExpelledHolderWasPassedOver(t *testing.T) {
 	if data, err := json.Marshal(report.PlanJSON(words, &state.Plans()[0])); !strings.Contains(string(data), `"away":"expelled"`) {
 		t.Errorf("the JSON omits the expulsion: %s, %v", data, err)
 	}
-	got := report.Answer(wording.WordsForCommands(state.Charter()), "RECORDED:", record, wideRows)
+	got := report.Answer(wording.WordsForCommands(state.Charter()), "RECORDED:", record, reporttest.WideRows)
 	for _, want := range []string{"Rome vetoed truce v1", "Rome had a veto, but had been expelled before Oslo closed the vote"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing in\n%s", want, got)
@@ -183,7 +184,7 @@ func TestAnAnswerSaysHowAMoveAvoidsAVeto(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			state, record := typedAfter(playTruce(t, c.procedure, c.steps), c.typed...)
-			got := report.Answer(wording.WordsForCommands(state.Charter()), "ANSWER:", record, wideRows)
+			got := report.Answer(wording.WordsForCommands(state.Charter()), "ANSWER:", record, reporttest.WideRows)
 			if !strings.Contains(got, c.want) || strings.Contains(got, c.not) {
 				t.Errorf("want %q, and not %q, in\n%s", c.want, c.not, got)
 			}
@@ -193,7 +194,7 @@ func TestAnAnswerSaysHowAMoveAvoidsAVeto(t *testing.T) {
 
 func TestAValueThatReturnsInAStageWithoutItsVetoerIsPointedOut(t *testing.T) {
 	const stages = "on_amendment: stay, stages: [{members: [oslo, rome], rule: unanimous}, {members: [oslo, bern], rule: unanimous}]"
-	out := text(t, playTruce(t, stages, vetoZone+narrowZone+"consent: truce, by: rome;"+restoreZone+bernAgrees), wideRows)
+	out := reporttest.Text(t, playTruce(t, stages, vetoZone+narrowZone+"consent: truce, by: rome;"+restoreZone+bernAgrees), reporttest.WideRows)
 	if !strings.Contains(out, "→ Rome vetoed truce v1, which had the same zone\n") {
 		t.Errorf("want a remark without the advice to veto again:\n%s", out)
 	}

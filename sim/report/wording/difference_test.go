@@ -1,20 +1,21 @@
-package report_test
+package wording_test
 
 import (
 	"strings"
 	"testing"
 
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 func TestTheLastLineNamesTheFirstDifference(t *testing.T) {
-	dated := "horizon: 20d\n" + strings.Replace(proposedTruce, "20 km}", "20 km}, starts: day 3, lasts: day 4", 1) +
+	dated := "horizon: 20d\n" + strings.Replace(reporttest.ProposedTruce, "20 km}", "20 km}, starts: day 3, lasts: day 4", 1) +
 		"  - {at: day 2, consent: truce, by: [north, south]}\n"
 	for fault, want := range map[string]string{
 		"{at: day 1 12:00, crash: south, for: 4d}": "because the crash of South's node delayed South's consent",
 		"{at: day 2 12:00, crash: [north, south]}": "kept the agreement's entry into force from being recorded",
 	} {
-		got := text(t, playOnMachines(t, dated+"  - "+fault+"\n"), report.Options{Width: 300})
+		got := reporttest.Text(t, reporttest.PlayOnMachines(t, dated+"  - "+fault+"\n"), report.Options{Width: 300})
 		lines := strings.Split(strings.TrimSpace(got), "\n")
 		if !strings.Contains(lines[len(lines)-1], want) {
 			t.Errorf("%s: the last line lacks %q:\n%s", fault, want, got)
@@ -23,7 +24,7 @@ func TestTheLastLineNamesTheFirstDifference(t *testing.T) {
 }
 
 func TestACauseSaysThatAnotherLeaderIsHit(t *testing.T) {
-	got := text(t, playOnMachines(t, `format: 2
+	got := reporttest.Text(t, reporttest.PlayOnMachines(t, `format: 2
 capitals: [north, south, isle]
 procedure: {rule: unanimous, window: 3d}
 plans:
@@ -43,16 +44,16 @@ script:
 }
 
 func TestTheLastDayOfAnAgreementWithoutTheFault(t *testing.T) {
-	dated := "horizon: 20d\n" + strings.Replace(proposedTruce, "20 km}", "20 km}, starts: day 3, lasts: day 4", 1) +
+	dated := "horizon: 20d\n" + strings.Replace(reporttest.ProposedTruce, "20 km}", "20 km}, starts: day 3, lasts: day 4", 1) +
 		"  - {at: day 1 12:00, crash: south, for: 4d}\n  - {at: day 2, consent: truce, by: [north, south]}\n"
-	got := text(t, playOnMachines(t, dated), report.Options{Width: 300})
+	got := reporttest.Text(t, reporttest.PlayOnMachines(t, dated), report.Options{Width: 300})
 	if !strings.Contains(got, "would have been in force from day 3 until day 4.") {
 		t.Errorf("the agreement's last day is not day 4:\n%s", got)
 	}
 }
 
 func TestACauseInARequiredPlanBlamesNoHarmlessDelay(t *testing.T) {
-	got := text(t, playOnMachines(t, `format: 2
+	got := reporttest.Text(t, reporttest.PlayOnMachines(t, `format: 2
 capitals: [north, south, west]
 procedure: {rule: majority, veto: [west], window: 4d}
 plans: {truce: {terms: {buffer: 20 km}}, aid: {requires: truce}}
@@ -72,7 +73,7 @@ script:
 }
 
 func TestACauseInASuccessorBlamesNoHarmlessDelay(t *testing.T) {
-	got := text(t, playOnMachines(t, `format: 2
+	got := reporttest.Text(t, reporttest.PlayOnMachines(t, `format: 2
 capitals: {upland: {policy: {replies_in: 2h}}, coast: {}, delta: {policy: {red_lines: [{curfew: none}]}}}
 horizon: 7d
 script:
@@ -88,12 +89,12 @@ script:
 
 func TestAMoveThatCannotBearOnAPlanIsNotItsCause(t *testing.T) {
 	for _, second := range []string{"6s", "10s"} {
-		got := text(t, playOnMachines(t, consenting+`  - {at: 0s, isolate: b, for: 25s}
+		got := reporttest.Text(t, reporttest.PlayOnMachines(t, reporttest.Consenting+`  - {at: 0s, isolate: b, for: 25s}
   - {at: 5s, propose: food, by: a}
   - {at: `+second+`, propose: fuel, by: a}
   - {at: 7s, crash: c, for: 25s}
 `), report.Options{Width: 300})
-		wantOnce(t, got, "food in force with C bound, and B not bound, because a partition prevented B's consent")
+		reporttest.WantOnce(t, got, "food in force with C bound, and B not bound, because a partition prevented B's consent")
 		if strings.Contains(got, "delayed A's proposal") {
 			t.Errorf("the proposal of another plan is the cause:\n%s", got)
 		}

@@ -1,4 +1,4 @@
-package report_test
+package wording_test
 
 import (
 	"fmt"
@@ -9,11 +9,11 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/simtest/depth"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 // faultyTalks writes talks with amendments, stages, a fallback plan, an end, ranges of times and faults.
@@ -59,31 +59,6 @@ plans: {truce: {terms: {observers: un}, lasts: %s}, pause: {}}
 script:
   - {%s}
 `, seed, pick("true", "false"), stages, pick("10d", "60d"), strings.Join(script, "}\n  - {"))
-}
-
-func runOfText(t *testing.T, file string, on sim.Backend) *report.Run {
-	t.Helper()
-	s, err := scenarios.Parse("talks.yaml", []byte(file))
-	if err != nil {
-		t.Fatalf("%v\n%s", err, file)
-	}
-	r, err := sim.Play(t.Context(), s, sim.Options{On: on})
-	if err != nil || !r.ChecksHeld() {
-		t.Fatalf("the run or a check has failed: %v\n%s", err, file)
-	}
-	return &report.Run{Scenario: s, Seed: s.Seed, On: string(on), Report: r}
-}
-
-// printed returns the report of a run, and its last line.
-func printed(t *testing.T, run *report.Run) (whole, last string) {
-	t.Helper()
-	var b strings.Builder
-	run.Verbose = true
-	if err := report.Text(&b, run, report.Options{Width: 1000}); err != nil {
-		t.Fatal(err)
-	}
-	whole = strings.TrimSpace(b.String())
-	return whole, whole[strings.LastIndex(whole, "\n")+1:]
 }
 
 // countedAnswer is an answer that the rules took, with what the record had before it.
@@ -171,9 +146,9 @@ func TestAFaultNeverChangesWhatAnAnswerMeans(t *testing.T) {
 	decided, named := 0, 0
 	for seed := range scripts {
 		file := faultyTalks(seed)
-		run := runOfText(t, file, sim.Virtual)
+		run := reporttest.RunOfText(t, file, sim.Virtual)
 		r := run.Report
-		faultless := runOfText(t, file, sim.Direct).Report
+		faultless := reporttest.RunOfText(t, file, sim.Direct).Report
 		for _, a := range countedAnswers(r) {
 			made := max(a.First, a.Released)
 			if a.amended > made && !followsOwnAmendment(r, a) {
@@ -188,7 +163,7 @@ func TestAFaultNeverChangesWhatAnAnswerMeans(t *testing.T) {
 				t.Errorf("seed %d: the %s of %s counts for an extension", seed, a.Verb, a.Capital)
 			}
 		}
-		_, last := printed(t, run)
+		_, last := reporttest.Printed(t, run)
 		for _, m := range keptOut(last) {
 			if named++; uncounted(r, &m) == 0 {
 				t.Errorf("seed %d: the %s of %s has counted, but: %s", seed, m.Verb, m.Capital, last)

@@ -1,4 +1,4 @@
-package report_test
+package wording_test
 
 import (
 	"os"
@@ -8,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 func TestAFateIsToldAsItIs(t *testing.T) {
@@ -38,14 +39,14 @@ func TestAFateIsToldAsItIs(t *testing.T) {
 		{"veto-misses-its-stage", []string{"- {at: 12h, isolate", "#", "- {at: 4d, crash", "#"}, "pause lapsed", "perhaps"},
 		{"objector-is-said-to-have-consented", nil, "for South: its objection depended", "kept its consent|(?s:waits: false.*waits: false)"},
 	} {
-		src, err := os.ReadFile("../testdata/fates/" + c.file + ".yaml")
+		src, err := os.ReadFile("../../testdata/fates/" + c.file + ".yaml")
 		if err != nil {
 			t.Fatal(err)
 		}
 		file := strings.NewReplacer(c.edits...).Replace(string(src))
-		run := runOfText(t, file, sim.Virtual)
+		run := reporttest.RunOfText(t, file, sim.Virtual)
 		run.Verbose = true
-		got := unwrapped(t, run)
+		got := reporttest.Unwrapped(t, run)
 		warnings, _ := report.Warnings(run, []byte(file))
 		for _, w := range warnings {
 			got += w.Text + "\n" + w.Cure + "\n"

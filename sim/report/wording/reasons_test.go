@@ -1,4 +1,4 @@
-package report_test
+package wording_test
 
 import (
 	"strings"
@@ -7,32 +7,8 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
-
-// ceasefire is the beginning of the scenarios for TestReasons. One capital can be cut off without
-// stopping the others.
-const ceasefire = `
-scenario: ceasefire
-start: 2026-03-02
-horizon: 60d
-capitals:
-  north: {policy: {needs: [{prisoners: ">= 200"}]}}
-  south: {policy: consent}
-  lake: {policy: consent}
-  isle: {policy: {replies_in: 3d, red_lines: [{observers: lake}]}}
-terms:
-  observers: {choice: [un, lake], title: Who watches the line}
-  prisoners: {quantity: 0..1000, title: Prisoners}
-procedures:
-  vote:
-    stages: [{name: vote, rule: {all: [{consent_of: [north, south]}, {yes: 3, no_objection_from: isle}]}, window: 14d, decides: at-close}]
-plans:
-  truce:
-    terms: {observers: lake, prisoners: 300}
-    steps: {release: {by: north, within: 10d, verified_by: lake}}
-script:
-  - {at: 0h, propose: truce, by: south}
-`
 
 // TestReasons checks that a report does not take a technical fault for a decision, that it names
 // everybody who stopped a plan, and that a step is late only if its capital was late.
@@ -63,7 +39,7 @@ func TestReasons(t *testing.T) {
 		{name: "late step", old: "observers: lake, p", new: "observers: un, p", script: "{at: 15d, do: release, by: north}, {at: 20d, confirm: release, by: lake}",
 			want: "done 17 March 2026, 3 days late; confirmed by Lake on 22 March 2026"},
 	} {
-		src := strings.Replace(ceasefire, c.old, c.new, 1)
+		src := strings.Replace(reporttest.Ceasefire, c.old, c.new, 1)
 		for _, step := range strings.SplitAfter(c.script, "}, ") {
 			if step != "" {
 				src += "  - " + strings.TrimSuffix(step, ", ") + "\n"
@@ -78,7 +54,7 @@ func TestReasons(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, noMachines := range []bool{false, true} {
-			got := story(t, &report.Run{Scenario: s, Seed: s.Seed, On: r.On, Report: r, NoMachines: noMachines}, report.Options{Width: 1000})
+			got := reporttest.Story(t, &report.Run{Scenario: s, Seed: s.Seed, On: r.On, Report: r, NoMachines: noMachines}, report.Options{Width: 1000})
 			want := c.want
 			if noMachines {
 				want = unnamed.Replace(want)

@@ -1,9 +1,7 @@
-package report_test
+package wording_test
 
 import (
-	"encoding/json"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -11,20 +9,8 @@ import (
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
-
-// twoBuffers has two agreements that differ on a term. The steps of border are added by each test.
-const twoBuffers = `format: 2
-capitals: [north, south, isle, hill]
-procedure: {rule: {yes: 2}}
-plans:
-  truce: {terms: {buffer: 10 km, monitors: UN}, lasts: 30d}
-  border: {terms: {buffer: 30 km}}
-script:
-  - {at: day 1, propose: truce, by: north}
-  - {at: day 2, consent: truce, by: south}
-  - {at: day 3, propose: border, by: isle}
-`
 
 func TestAnAnswerRemarksOnANewContradiction(t *testing.T) {
 	const remark = "buffer is 30 km here, but 10 km in truce, which is also in force"
@@ -38,16 +24,16 @@ func TestAnAnswerRemarksOnANewContradiction(t *testing.T) {
 		{"a common capital joins", []string{"hill", "north"}, true},
 		{"it is no news", []string{"south", "hill"}, false},
 	} {
-		src := twoBuffers
+		src := reporttest.TwoBuffers
 		for i, capital := range c.consents {
 			src += fmt.Sprintf("  - {at: day %d, consent: border, by: %s}\n", 4+i, capital)
 		}
-		r := play(t, parse(t, src)).Report
+		r := reporttest.Play(t, reporttest.Parse(t, src)).Report
 		record := r.Record
 		for record[len(record)-1].Move.Verb != terms.VerbConsent {
 			record = record[:len(record)-1]
 		}
-		got := wording.Clean(report.Answer(wording.WordsForCommands(&r.Scenario.Charter), "RECORDED:", record, wideRows))
+		got := wording.Clean(report.Answer(wording.WordsForCommands(&r.Scenario.Charter), "RECORDED:", record, reporttest.WideRows))
 		if strings.Contains(got, remark) != c.want {
 			t.Errorf("%s: want the remark: %v, got\n%s", c.name, c.want, got)
 		}
@@ -86,7 +72,7 @@ func TestOnlyDifferentValuesContradict(t *testing.T) {
 		{"2 days before", "48h after"}:  true,
 	} {
 		plan := func(i int) string { return fmt.Sprintf("terms: {rule: %q}", values[i]) }
-		got := text(t, play(t, parse(t, fmt.Sprintf(twoPlans, plan(0), plan(1)))), wideRows)
+		got := reporttest.Text(t, reporttest.Play(t, reporttest.Parse(t, fmt.Sprintf(twoPlans, plan(0), plan(1)))), reporttest.WideRows)
 		if strings.Contains(got, "different values") != want || strings.Contains(got, "--replaces") != want {
 			t.Errorf("%q: want a contradiction and its remedy: %v, got\n%s", values, want, got)
 		}
@@ -96,7 +82,7 @@ func TestOnlyDifferentValuesContradict(t *testing.T) {
 func TestOwnLengthsDoNotContradict(t *testing.T) {
 	src := fmt.Sprintf(twoPlans, "terms: {length: 60d}, lasts: length", "terms: {length: 90d}, lasts: length")
 	for _, horizon := range []string{"horizon: 10d\n", "horizon: 100d\n"} {
-		if got := jsonText(t, play(t, parse(t, horizon+src))); strings.Contains(got, `contradictions":[{`) {
+		if got := reporttest.JSONText(t, reporttest.Play(t, reporttest.Parse(t, horizon+src))); strings.Contains(got, `contradictions":[{`) {
 			t.Errorf("want no contradiction in\n%s", got)
 		}
 	}
@@ -107,58 +93,21 @@ func TestAPastContradictionIsReported(t *testing.T) {
 	const key = `"contradictions":[],"past_contradictions":[{"capitals":["north","south"],"plans":["first","second"]`
 	for clause, want := range map[string]bool{"": true, ", starts: 18d": false, ", replaces: first": false} {
 		src := fmt.Sprintf(twoPlans, "terms: {buffer: 10 km}, lasts: 20d", "terms: {buffer: 30 km}"+clause)
-		run := play(t, parse(t, src))
-		if got := text(t, run, wideRows); strings.Contains(got, note) != want {
+		run := reporttest.Play(t, reporttest.Parse(t, src))
+		if got := reporttest.Text(t, run, reporttest.WideRows); strings.Contains(got, note) != want {
 			t.Errorf("%q: want the note: %v, got\n%s", clause, want, got)
 		}
-		if got := jsonText(t, run); strings.Contains(got, key) != want {
+		if got := reporttest.JSONText(t, run); strings.Contains(got, key) != want {
 			t.Errorf("%q: want the key: %v, got\n%s", clause, want, got)
 		}
 	}
 }
 
 func TestAContradictionNamesWhomAReplacementWaitsFor(t *testing.T) {
-	src := strings.Replace(twoBuffers, "border: {", "border: {replaces: truce, ", 1)
-	got := text(t, play(t, parse(t, "horizon: 10d\n"+src+"  - {at: day 4, consent: border, by: south}\n")), wideRows)
+	src := strings.Replace(reporttest.TwoBuffers, "border: {", "border: {replaces: truce, ", 1)
+	got := reporttest.Text(t, reporttest.Play(t, reporttest.Parse(t, "horizon: 10d\n"+src+"  - {at: day 4, consent: border, by: south}\n")), reporttest.WideRows)
 	if !strings.Contains(got, "border replaces truce once it also binds North.") || strings.Contains(got, "Neither") {
 		t.Errorf("want the missing capital in\n%s", got)
-	}
-}
-
-func jsonText(t *testing.T, run *report.Run) string {
-	t.Helper()
-	b, err := json.Marshal(report.JSON([]report.Run{*run}))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return string(b)
-}
-
-func TestWhereARunShowsTheTermsInForce(t *testing.T) {
-	run := play(t, parse(t, "horizon: 10d\n"+twoBuffers+"  - {at: day 4, consent: border, by: south}\n"))
-	run.NoMachines = false // so that it has a last line
-	const note = "truce and border give buffer different values. Both bind South."
-	for _, got := range []string{text(t, run, wideRows), story(t, run, wideRows)} {
-		lines := strings.Split(strings.TrimSpace(got), "\n")
-		if at := slices.Index(lines, "Terms in force"); at < 0 || !strings.Contains(lines[at+5], note) {
-			t.Errorf("want three rows and a note in\n%s", got)
-		}
-		if !strings.HasPrefix(lines[len(lines)-1], "played") {
-			t.Errorf("the last line has changed in\n%s", got)
-		}
-	}
-	var quiet strings.Builder
-	if err := report.Summary(&quiet, run, wideRows); err != nil || strings.Contains(quiet.String(), "buffer") {
-		t.Errorf("the summary is %q, error %v", &quiet, err)
-	}
-	got := jsonText(t, run)
-	for _, want := range []string{
-		`"in_force":{"terms":[{"term":"buffer",`,
-		`"contradictions":[{"plans":["truce","border"],"terms":["buffer"],"capitals":["south"]}]`,
-	} {
-		if !strings.Contains(got, want) {
-			t.Errorf("%s is missing in\n%s", want, got)
-		}
 	}
 }
 
@@ -184,14 +133,14 @@ script:
 		{10, "consent", "north", false},
 		{10, "consent", model.Everyone, false},
 	} {
-		run := play(t, parse(t, fmt.Sprintf(src, c.flow, c.answer)))
+		run := reporttest.Play(t, reporttest.Parse(t, fmt.Sprintf(src, c.flow, c.answer)))
 		if c.copy != "" {
 			var err error
 			if run, err = run.For(c.copy); err != nil {
 				t.Fatal(err)
 			}
 		}
-		for _, got := range []string{text(t, run, wideRows), story(t, run, wideRows), jsonText(t, run)} {
+		for _, got := range []string{reporttest.Text(t, run, reporttest.WideRows), reporttest.Story(t, run, reporttest.WideRows), reporttest.JSONText(t, run)} {
 			if strings.Contains(got, "constraint") != c.want {
 				t.Errorf("%+v:\n%s", c, got)
 			}

@@ -1,8 +1,9 @@
-package report_test
+package wording_test
 
 import (
 	"fmt"
 	"math/rand/v2"
+	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -11,13 +12,15 @@ import (
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/simtest/golden"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 // TestAgreements compares reports about agreements with golden files.
 func TestAgreements(t *testing.T) {
-	for _, id := range []string{"korea-1953", "gaza-phases-2025", "council-mandate", "agreements", "titles"} {
+	for _, name := range []string{"korea-1953", "gaza-phases-2025", "council-mandate", "../testdata/agreements.yaml", "testdata/titles.yaml"} {
+		id := strings.TrimSuffix(path.Base(name), ".yaml")
 		t.Run(id, func(t *testing.T) {
-			golden.Check(t, "testdata/"+id+".txt", story(t, playDirect(t, id), report.Options{}))
+			golden.Check(t, "testdata/"+id+".txt", reporttest.Story(t, reporttest.PlayDirect(t, name), report.Options{}))
 		})
 	}
 }
@@ -27,15 +30,15 @@ func TestManyBoundCapitalsAreKnown(t *testing.T) {
 	for i := range 14 {
 		capitals += fmt.Sprintf("  c%d: {policy: consent}\n", i)
 	}
-	run := play(t, parse(t, "scenario: many\ncapitals:\n"+capitals+"terms: {jets: {flag: true}}\n"+
+	run := reporttest.Play(t, reporttest.Parse(t, "scenario: many\ncapitals:\n"+capitals+"terms: {jets: {flag: true}}\n"+
 		"procedures: {p: {stages: [{rule: {yes: 9}, decides: at-close, window: 1d}]}}\nplans: {pact: {terms: {jets: true}}}\nscript: [{at: 0h, propose: pact, by: c0}]\n"))
-	checkText(t, text(t, run, report.Options{}), "all but Last", "red line: jets: yes")
+	reporttest.CheckText(t, reporttest.Text(t, run, report.Options{}), "all but Last", "red line: jets: yes")
 }
 
 func TestALateStartIsNotGivenAsTheReasonForTheEnd(t *testing.T) {
-	dated := strings.Replace(proposedTruce, "20 km}", "20 km}, starts: day 2, lasts: day 9", 1) +
+	dated := strings.Replace(reporttest.ProposedTruce, "20 km}", "20 km}, starts: day 2, lasts: day 9", 1) +
 		"  - {at: day 3, consent: truce, by: [north, south]}\n"
-	got := text(t, playOnMachines(t, dated), report.Options{Width: 300})
+	got := reporttest.Text(t, reporttest.PlayOnMachines(t, dated), report.Options{Width: 300})
 	if !strings.Contains(got, "The agreement entered into force on day 3, after its agreed start date, day 2.") {
 		t.Errorf("the report does not say what the late start explains:\n%s", got)
 	}
@@ -56,7 +59,7 @@ script:
 
 func checkReplacement(t *testing.T, run *report.Run, wanted ...string) {
 	t.Helper()
-	got := text(t, run, report.Options{Width: 120})
+	got := reporttest.Text(t, run, report.Options{Width: 120})
 	for _, want := range wanted {
 		if !strings.Contains(got, want) {
 			t.Fatalf("the report lacks %q:\n%s", want, got)
@@ -65,7 +68,7 @@ func checkReplacement(t *testing.T, run *report.Run, wanted ...string) {
 }
 
 func TestAReplacedAgreementStaysReplaced(t *testing.T) {
-	run := playOnMachines(t, truceThenPeace+`  - {at: day 8, extend: truce, for: 30d, by: [north, south]}
+	run := reporttest.PlayOnMachines(t, truceThenPeace+`  - {at: day 8, extend: truce, for: 30d, by: [north, south]}
   - {at: day 12, denounce: peace, by: south}
 expect:
   - {at: day 8, plan: truce, is: in-force}
@@ -77,14 +80,14 @@ expect:
 	checkReplacement(t, run, "§ Replaces truce.", "truce is REPLACED by peace", "5 of 5 expectations met",
 		"was ADOPTED, and REPLACED by peace on day 9", "still due when the agreement ended")
 	var b strings.Builder
-	if err := writeJSON(&b, []report.Run{*run}); err != nil || !strings.Contains(b.String(), `"replaced_by"`) {
+	if err := reporttest.WriteJSON(&b, []report.Run{*run}); err != nil || !strings.Contains(b.String(), `"replaced_by"`) {
 		t.Errorf("the JSON lacks the successor (%v):\n%s", err, &b)
 	}
 }
 
 func TestAnExpiryIsNoReplacement(t *testing.T) {
 	file := strings.Replace(truceThenPeace, "10d", "2d", 1) + "expect: [{plan: truce, is: replaced}]\n"
-	checkReplacement(t, playOnMachines(t, file), "EXPIRED on day 4", "expected truce to be replaced")
+	checkReplacement(t, reporttest.PlayOnMachines(t, file), "EXPIRED on day 4", "expected truce to be replaced")
 }
 
 func TestReplacementUnderFaults(t *testing.T) {
@@ -93,21 +96,21 @@ func TestReplacementUnderFaults(t *testing.T) {
 		"{at: 12h, isolate: south, for: 9d}":   {"LAPSED", "REFUSED: it depended on South's consent"},
 		"{at: day 6, isolate: south, for: 9d}": {"EXPIRED on day 12", "expired without being replaced"},
 	} {
-		checkReplacement(t, playOnMachines(t, truceThenPeace+"  - "+fault+"\n"), wanted...)
+		checkReplacement(t, reporttest.PlayOnMachines(t, truceThenPeace+"  - "+fault+"\n"), wanted...)
 	}
 }
 
 func TestReplacementInAPartysCopy(t *testing.T) {
-	copied, err := playOnMachines(t, truceThenPeace).For("south")
+	copied, err := reporttest.PlayOnMachines(t, truceThenPeace).For("south")
 	if err != nil {
 		t.Fatal(err)
 	}
 	checkReplacement(t, copied, "REPLACED by peace", "Replaces ")
-	if got := text(t, copied, report.Options{}); strings.Contains(got, "truce") {
+	if got := reporttest.Text(t, copied, report.Options{}); strings.Contains(got, "truce") {
 		t.Errorf("the copy has the id of the old plan:\n%s", got)
 	}
 	for _, plan := range []string{"truce: {", "peace: {"} {
-		_, err := playOnMachines(t, strings.Replace(truceThenPeace, plan, plan+"working: true, ", 1)).For("south")
+		_, err := reporttest.PlayOnMachines(t, strings.Replace(truceThenPeace, plan, plan+"working: true, ", 1)).For("south")
 		if err == nil || !strings.Contains(err.Error(), "private draft") {
 			t.Errorf("%sworking: true}: got %v", plan, err)
 		}
@@ -130,9 +133,9 @@ script:
   - {at: day 8, propose: peace, by: north}
   - {at: day 9, consent: peace, by: south}
 `
-	checkReplacement(t, playOnMachines(t, file), "coast v1 was ADOPTED, and REPLACED by peace on day 9",
+	checkReplacement(t, reporttest.PlayOnMachines(t, file), "coast v1 was ADOPTED, and REPLACED by peace on day 9",
 		"hills stays in force: peace does not bind Isle.")
-	checkReplacement(t, playOnMachines(t, file+"  - {at: day 15, consent: peace, by: isle}\n"),
+	checkReplacement(t, reporttest.PlayOnMachines(t, file+"  - {at: day 15, consent: peace, by: isle}\n"),
 		"hills v1 was ADOPTED, and REPLACED by peace on day 15")
 }
 
@@ -158,7 +161,7 @@ func TestALateMoveIsToldWhatBecameOfTheAgreement(t *testing.T) {
 		"REFUSED: truce has collapsed":              "  - {at: day 3, denounce: truce, by: south}\n" + joins,
 		"REFUSED: truce has been replaced by peace": majorityPeace + joins,
 	} {
-		got := text(t, playOnMachines(t, majorityTruce+steps), report.Options{})
+		got := reporttest.Text(t, reporttest.PlayOnMachines(t, majorityTruce+steps), report.Options{})
 		if !strings.Contains(strings.Join(strings.Fields(got), " "), want) {
 			t.Errorf("got\n%s\nwant %q", got, want)
 		}
@@ -168,7 +171,7 @@ func TestALateMoveIsToldWhatBecameOfTheAgreement(t *testing.T) {
 func TestNoFaultIsBlamedForAnAnswerThatIsLateAnyway(t *testing.T) {
 	for _, fault := range []string{"crash: isle", "crash: isle, for: 5d", "isolate: isle, for: 5d"} {
 		steps := "  - {at: day 3, " + fault + "}\n" + majorityPeace + "  - {at: day 6, object: peace, by: isle}\n"
-		got := story(t, playOnMachines(t, majorityTruce+steps), report.Options{Width: 1000})
+		got := reporttest.Story(t, reporttest.PlayOnMachines(t, majorityTruce+steps), report.Options{Width: 1000})
 		if strings.Contains(got, "could no longer vote") || strings.Contains(got, "did not hear about the vote") {
 			t.Errorf("%s is blamed:\n%s", fault, got)
 		}
@@ -178,7 +181,7 @@ func TestNoFaultIsBlamedForAnAnswerThatIsLateAnyway(t *testing.T) {
 func TestASuccessorEndsWhileItsReplacementWaits(t *testing.T) {
 	file := majorityTruce + "  - {at: day 3, consent: truce, by: isle}\n" + majorityPeace
 	for _, later := range []string{"day 20, denounce: truce", "day 20, consent: peace", "day 40, consent: peace"} {
-		checkReplacement(t, playOnMachines(t, file+"  - {at: "+later+", by: isle}\n"),
+		checkReplacement(t, reporttest.PlayOnMachines(t, file+"  - {at: "+later+", by: isle}\n"),
 			"peace ended without replacing truce: at that time, it did not bind Isle.")
 	}
 }
@@ -202,7 +205,7 @@ script:
 			plan, by := pick("old", "new"), pick("a", "b", "c", "d", "e")
 			file += fmt.Sprintf("  - {at: %dh, %s: %s, by: %s}\n", hour, verb, plan, by)
 		}
-		run := play(t, parse(t, file))
+		run := reporttest.Play(t, reporttest.Parse(t, file))
 		book := account.New(&run.Scenario.Charter)
 		for i := range run.Report.Record {
 			book.Take(&run.Report.Record[i])
@@ -228,7 +231,7 @@ script:
 }
 
 func TestASuccessorIsRefusedForTheAdoptionThatAFaultPrevented(t *testing.T) {
-	run := playOnMachines(t, `capitals: [oslo, rome, bern]
+	run := reporttest.PlayOnMachines(t, `capitals: [oslo, rome, bern]
 procedure: {rule: majority}
 plans: {truce: {terms: {zone: 1}}, peace: {terms: {zone: 2}, replaces: truce}}
 script:
@@ -237,7 +240,7 @@ script:
   - {at: day 2, consent: truce, by: rome}
   - {at: day 8, propose: peace, by: rome}
 `)
-	if got := text(t, run, wideRows); !strings.Contains(got, "REFUSED: it depended on the adoption of what it replaces") {
+	if got := reporttest.Text(t, run, reporttest.WideRows); !strings.Contains(got, "REFUSED: it depended on the adoption of what it replaces") {
 		t.Error(got)
 	}
 }
@@ -248,5 +251,5 @@ capitals: [north, south]
 script: [{propose: truce, terms: {zone: 5 km}, by: north}]
 expect: {plan: truce, is: expired}
 `
-	checkReplacement(t, playOnMachines(t, file), "expected truce to expire", "truce: LAPSED on day 6")
+	checkReplacement(t, reporttest.PlayOnMachines(t, file), "expected truce to expire", "truce: LAPSED on day 6")
 }

@@ -1,4 +1,4 @@
-package report_test
+package wording_test
 
 import (
 	"reflect"
@@ -12,6 +12,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 func TestIsPlural(t *testing.T) {
@@ -95,7 +96,7 @@ const commonWords = `at no is line force the of and or not in text plan by to it
 	says this that are only ended time over back holds citing crosses misses worth below bound binds quit left first had passed all must`
 
 func TestRenamingIDsChangesNoReport(t *testing.T) {
-	eachScenario(t, func(t *testing.T, parse func() *model.Scenario) {
+	reporttest.EachScenario(t, func(t *testing.T, parse func() *model.Scenario) {
 		a, b := steady(parse()), steady(parse())
 		withTitles(a)
 		ids, to := withTitles(b), map[string]string{}
@@ -105,17 +106,17 @@ func TestRenamingIDsChangesNoReport(t *testing.T) {
 		}
 		rename(reflect.ValueOf(b), to)
 		b.ID = a.ID
-		if !slices.EqualFunc(play(t, a).Report.Record, play(t, b).Report.Record, func(x, y terms.Entry) bool { return x.Move.Time == y.Move.Time }) {
+		if !slices.EqualFunc(reporttest.Play(t, a).Report.Record, reporttest.Play(t, b).Report.Record, func(x, y terms.Entry) bool { return x.Move.Time == y.Move.Time }) {
 			t.Skip("chance depends on the ids, so the capitals make other moves")
 		}
 		for _, verbose := range []bool{false, true} {
 			var texts [2]string
 			for i, s := range []*model.Scenario{a, b} {
-				run := play(t, s)
+				run := reporttest.Play(t, s)
 				run.Verbose = verbose
-				texts[i], _, _ = strings.Cut(unwrapped(t, run), "  "+s.ID+": ") // the last line is for scripts, and has the ids
+				texts[i], _, _ = strings.Cut(reporttest.Unwrapped(t, run), "  "+s.ID+": ") // the last line is for scripts, and has the ids
 			}
-			if d := firstDifference(texts[0], texts[1]); d != "" {
+			if d := reporttest.FirstDifference(texts[0], texts[1]); d != "" {
 				t.Fatalf("with other ids, a line changes:\n%s", d)
 			}
 		}
@@ -126,7 +127,7 @@ func TestReorderingCapitalsChangesNoName(t *testing.T) {
 	// sortedWords sorts the words of each line, and the lines: who is named counts, not in which order.
 	sortedWords := func(s *model.Scenario) string {
 		var lines []string
-		for line := range strings.Lines(unwrapped(t, play(t, s))) {
+		for line := range strings.Lines(reporttest.Unwrapped(t, reporttest.Play(t, s))) {
 			words := strings.FieldsFunc(line, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 			slices.Sort(words)
 			lines = append(lines, strings.Join(words, " "))
@@ -134,7 +135,7 @@ func TestReorderingCapitalsChangesNoName(t *testing.T) {
 		slices.Sort(lines)
 		return strings.Join(lines, "\n")
 	}
-	eachScenario(t, func(t *testing.T, parse func() *model.Scenario) {
+	reporttest.EachScenario(t, func(t *testing.T, parse func() *model.Scenario) {
 		b := steady(parse())
 		slices.Reverse(b.Charter.Capitals)
 		slices.Reverse(b.Parties)
@@ -144,8 +145,52 @@ func TestReorderingCapitalsChangesNoName(t *testing.T) {
 				slices.Reverse(p.Stages[i].Members)
 			}
 		}
-		if d := firstDifference(sortedWords(steady(parse())), sortedWords(b)); d != "" {
+		if d := reporttest.FirstDifference(sortedWords(steady(parse())), sortedWords(b)); d != "" {
 			t.Errorf("with the capitals in reverse order, the words of a line change:\n%s", d)
 		}
 	})
+}
+
+// steady gives each capital a fixed delay of its own. Random delays depend on ids, and of two
+// answers at one instant, the order of the capitals decides which comes first.
+func steady(s *model.Scenario) *model.Scenario {
+	for i, p := range s.Parties {
+		if p.Policy != nil {
+			own := *p.Policy
+			own.RepliesIn.Min += terms.Duration(1 + i*i + 7*i)
+			own.RepliesIn.Max, s.Parties[i].Policy = own.RepliesIn.Min, &own
+		}
+	}
+	return s
+}
+
+// withTitles gives a title to all that has an id, and returns the ids.
+func withTitles(s *model.Scenario) (ids []string) {
+	title := func(id string, title *string) {
+		if !slices.Contains(ids, id) {
+			ids = append(ids, id)
+		}
+		if *title == "" {
+			*title = "Title of " + id
+		}
+	}
+	for i := range s.Charter.Capitals {
+		title(s.Charter.Capitals[i].ID, &s.Charter.Capitals[i].Name)
+	}
+	for i := range s.Charter.Terms {
+		t := &s.Charter.Terms[i]
+		title(t.ID, &t.Title)
+		t.Titles = append(t.Titles, make([]string, len(t.Options)-len(t.Titles))...)
+		for j, option := range t.Options {
+			title(option, &t.Titles[j])
+		}
+	}
+	for i := range s.Plans {
+		d := &s.Plans[i].Draft
+		title(s.Plans[i].ID, &d.Title)
+		for j := range d.Steps {
+			title(d.Steps[j].ID, &d.Steps[j].Title)
+		}
+	}
+	return ids
 }

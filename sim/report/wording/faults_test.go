@@ -1,4 +1,4 @@
-package report_test
+package wording_test
 
 import (
 	"fmt"
@@ -9,6 +9,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 // sevenCapitals writes talks in which Isle proposes a truce at the start.
@@ -166,7 +167,7 @@ func TestWhatAFaultDoesToAMove(t *testing.T) {
 			has:    "truce undecided", lacks: "(?i)open"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, _ := printed(t, runOfText(t, sevenCapitals(c.top, c.stages, c.plan, c.script...), sim.Virtual))
+			got, _ := reporttest.Printed(t, reporttest.RunOfText(t, sevenCapitals(c.top, c.stages, c.plan, c.script...), sim.Virtual))
 			if !regexp.MustCompile(c.has).MatchString(got) {
 				t.Errorf("the report lacks %q:\n%s", c.has, got)
 			}
@@ -181,7 +182,7 @@ func TestWhatAFaultDoesToAMove(t *testing.T) {
 func TestADelayedAnswerThatIsReadRightlyNamesNoVersion(t *testing.T) {
 	file := sevenCapitals("", "{members: south, rule: unanimous}", "",
 		"at: 1h, crash: south, for: 2d", "at: 1d, consent: truce, by: south")
-	if all := countedAnswers(runOfText(t, file, sim.Virtual).Report); len(all) != 1 || all[0].Version != 0 {
+	if all := countedAnswers(reporttest.RunOfText(t, file, sim.Virtual).Report); len(all) != 1 || all[0].Version != 0 {
 		t.Errorf("got the answers %+v, want one without a version", all)
 	}
 }
@@ -189,11 +190,11 @@ func TestADelayedAnswerThatIsReadRightlyNamesNoVersion(t *testing.T) {
 func TestAPartysVersionDoesNotTakeALateVetoForSilence(t *testing.T) {
 	file := sevenCapitals("", "{members: south, rule: unanimous, window: 3d, silence: consent}", ", lasts: 30d",
 		"at: 1h, isolate: south, for: 4d", "at: 1d, veto: truce, by: south")
-	version, err := runOfText(t, file, sim.Virtual).For("south")
+	version, err := reporttest.RunOfText(t, file, sim.Virtual).For("south")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, _ := printed(t, version); !strings.Contains(got, "kept its veto from counting") {
+	if got, _ := reporttest.Printed(t, version); !strings.Contains(got, "kept its veto from counting") {
 		t.Error(got)
 	}
 }

@@ -1,4 +1,4 @@
-package report_test
+package wording_test
 
 import (
 	"encoding/json"
@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 func TestRunOnLiveClusterHasFileTimesOnlyInText(t *testing.T) {
@@ -32,7 +33,7 @@ horizon: 3d
 		t.Fatal(err)
 	}
 	jsonOf := func() string {
-		written, err := json.Marshal(report.JSON([]report.Run{*newRun(r)}))
+		written, err := json.Marshal(report.JSON([]report.Run{*reporttest.NewRun(r)}))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -51,7 +52,7 @@ horizon: 3d
 		false: {clock, "YES day 1 North", "day 2 23:59 South", "until the end of day 5"},
 		true:  {clock, "Day 1 00:00 truce", "Day 2 23:59 South"},
 	} {
-		run := newRun(r)
+		run := reporttest.NewRun(r)
 		run.Verbose = isVerbose
 		var out strings.Builder
 		if err := report.Text(&out, run, report.Options{}); err != nil {
