@@ -93,14 +93,12 @@ func TestWithoutConfigurationFolder(t *testing.T) {
 	claimText(t, "marks.csv", "marks", Document)
 	wantFiles(t, "marks.csv.replaced-*", 1)
 
-	var printed strings.Builder
-	e := &Env{Stderr: &printed}
-	must(t, e.withoutCopy("marks.csv", syscall.EROFS))
-	if !strings.Contains(printed.String(), "warning: no copy") {
-		t.Errorf("with no writable folder: got %q, want a warning", &printed)
-	}
-	if e.withoutCopy("marks.csv", syscall.ENOSPC) == nil {
-		t.Error("on a full disk, the file is given up")
+	t.Setenv("TMPDIR", os.DevNull)
+	e := &Env{Stderr: io.Discard, Redacts: true}
+	must(t, e.Reserve("marks.csv", Document))
+	err := e.WriteBytes("marks.csv", []byte("other marks"))
+	if left, _ := os.ReadFile("marks.csv"); err == nil || string(left) != "marks" {
+		t.Errorf("with no place for a copy, the file has %q (error: %v)", left, err)
 	}
 }
 

@@ -2,13 +2,11 @@ package console
 
 import (
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/parley-sim/parley/node/support/textfile"
@@ -35,13 +33,13 @@ func (e *Env) keepCopy(name string) error {
 	if noFolder != nil && e.Redacts {
 		private, err := os.MkdirTemp("", "parley-replaced-")
 		if err != nil {
-			return e.withoutCopy(name, errors.Join(noFolder, err))
+			return noPlaceForCopy(name, err)
 		}
 		kept = filepath.Join(private, hash+"-"+base)
 	} else if noFolder != nil {
 		kept = beside + base + ".replaced-" + hash
 		if err := probeFolder(beside); err != nil {
-			return e.withoutCopy(name, errors.Join(noFolder, err))
+			return noPlaceForCopy(name, err)
 		}
 	}
 	if err := textfile.Replace(kept, content, 0o600, nil); err != nil {
@@ -54,19 +52,9 @@ func (e *Env) keepCopy(name string) error {
 	return nil
 }
 
-// withoutCopy decides about a file for which no copy could be created. A full disk is an accident. Any other
-// cause is the user's set-up, such as a container with one writable file, in which reruns must work.
-func (e *Env) withoutCopy(name string, why error) error {
-	if isDiskFull(why) {
-		return noCopy(name, syscall.ENOSPC)
-	}
-	fallback := "its directory"
-	if e.Redacts {
-		fallback = "the temporary directory"
-	}
-	e.PrintErr("parley: warning: no copy of the old %s was saved, "+
-		"because neither %s nor your configuration directory is writable", name, fallback)
-	return nil
+func noPlaceForCopy(name string, why error) error {
+	return Usagef("%s was not replaced, because a copy could not be saved (%v); "+
+		"choose another output file, or set XDG_CONFIG_HOME to a writable directory", name, why)
 }
 
 func noCopy(name string, why error) error {
