@@ -3,12 +3,11 @@ package admincmd
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/urfave/cli/v2"
@@ -18,6 +17,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cluster/notes"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/support/textfile"
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/text"
 )
 
@@ -33,14 +33,13 @@ func BackupCommand(e *console.Env) *cli.Command {
 		Description: backupHelp,
 		Flags: connect.ReadFlags(&cli.StringFlag{Name: "output",
 			Aliases: []string{"o"}, Usage: "write to `FILE` (- for standard output)"},
-			console.BoolFlag("force", "replace FILE even if it has more moves or is from another cluster; "+
-				"the old file is renamed")),
+			console.BoolFlag("force", "has no effect: an old backup with other moves is always kept")),
 		Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			file := c.String("output")
 			if file == "" {
 				return console.Usagef("backup: missing output file; specify one with -o FILE")
 			}
-			info, err := backUp(ctx, e, s, file, c.Bool("force"))
+			info, err := backUp(ctx, e, s, file)
 			if err != nil {
 				return err
 			}
@@ -84,7 +83,7 @@ func keysText(s *connect.Session) string {
 
 // backUp gets a backup and checks it. Then it writes it to a temporary file, which it renames to the
 // name that the user has given. If this name is "-", it writes to standard output, and needs no folder.
-func backUp(ctx context.Context, e *console.Env, s *connect.Session, file string, force bool) (info record.BackupInfo, err error) {
+func backUp(ctx context.Context, e *console.Env, s *connect.Session, file string) (info record.BackupInfo, err error) {
 	stream := e.OwnStream(file)
 	if file == "-" {
 		stream = e.Stdout
@@ -118,42 +117,60 @@ func backUp(ctx context.Context, e *console.Env, s *connect.Session, file string
 		_, err = stream.Write(content)
 		return b.Info, err
 	}
-	if err := e.Claim(file, console.Backup); err != nil {
-		return info, err
-	}
-	err = textfile.Replace(file, content, 0o600, func(*os.File) error { return protectBackup(e, file, &b.Info, force) })
-	if errors.As(err, new(*os.LinkError)) {
-		return info, console.Usagef("backup: cannot write %s: %v", file, err)
-	}
-	return b.Info, err
+	return b.Info, saveBackup(e, file, content, b)
 }
 
-// protectBackup returns an error if a file has a backup that the next one cannot stand for. With
-// force, it renames the file instead.
-func protectBackup(e *console.Env, file string, next *record.BackupInfo, force bool) error {
+// saveBackup writes content, which is the encoding of next, to a file. It loses no move of a backup that is there.
+func saveBackup(e *console.Env, file string, content []byte, next *record.Backup) error {
+	if err := e.Claim(file, console.Backup); err != nil {
+		return err
+	}
+	err := textfile.Replace(file, content, 0o600, func(*os.File) error { return protectBackup(e, file, next) })
+	if errors.As(err, new(*os.LinkError)) {
+		return console.Usagef("backup: cannot write %s: %v", file, err)
+	}
+	return err
+}
+
+// protectBackup renames a file that has a backup, unless the next backup has all its moves.
+func protectBackup(e *console.Env, file string, next *record.Backup) error {
 	if info, err := os.Stat(file); err != nil || info.IsDir() {
 		return nil
 	} else if !info.Mode().IsRegular() {
 		return console.Usagef(`backup: %s is a device or a pipe; use "-o -" for standard output`, file)
 	}
-	var old record.BackupInfo
-	if f, err := os.Open(file); err == nil {
-		_ = json.NewDecoder(io.LimitReader(f, 4<<10)).Decode(&old) // if this is no backup, old stays empty
-		_ = f.Close()
-	}
-	if old.Format != next.Format || old.Conference == next.Conference && old.Sequence <= next.Sequence {
+	if !console.IsEarlierOutput(file, console.Backup) { // Claim has kept a copy
 		return nil
 	}
-	what := fmt.Sprintf("%s contains a backup of cluster %.80q with %s, and the new backup of cluster %q has %s",
-		file, old.Conference, text.Count(old.Sequence, "move"), next.Conference, text.Count(next.Sequence, "move"))
-	if !force {
-		return console.Usagef("backup: nothing was saved, because %s.\n"+
-			"Choose a different file, or add --force to rename the old one", what)
+	why := whyKeep(file, next)
+	if why == "" {
+		return nil
 	}
 	kept := file + ".replaced-" + time.Now().UTC().Format("20060102T150405.000000000")
 	if err := os.Rename(file, kept); err != nil {
-		return console.Usagef("backup: cannot rename %s: %v", file, err)
+		return console.Usagef("backup: nothing was saved, because %s, and the file cannot be renamed: %v.\n"+
+			"Choose another output file", why, err)
 	}
-	e.PrintErr("parley: %s. Renamed the old file to %s", what, kept)
+	e.PrintErr("parley: %s. Renamed the old file to %s", why, kept)
 	return nil
+}
+
+// whyKeep says why the next backup cannot stand for the one in a file. It returns "" if it can.
+func whyKeep(file string, next *record.Backup) string {
+	content, err := os.ReadFile(file)
+	var old *record.Backup
+	if err == nil {
+		old, err = record.ReadBackup(bytes.NewReader(content))
+	}
+	if err != nil {
+		return fmt.Sprintf("the old backup in %s cannot be read, so it may have moves that the new one lacks", file)
+	}
+	if lacking := old.NotIn(next); len(lacking) > 0 {
+		return fmt.Sprintf("the old backup in %s has %s that the new one lacks", file, text.Count(len(lacking), "move"))
+	}
+	inOldHistory := func(e terms.Entry) bool { return e.Move.History == old.Info.History }
+	if !slices.ContainsFunc(next.Entries(), inOldHistory) {
+		return fmt.Sprintf("the old backup in %s is of a history that the new one does not continue", file)
+	}
+	return ""
 }

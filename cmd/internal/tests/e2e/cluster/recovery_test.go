@@ -184,11 +184,12 @@ func TestNothingGoodIsReplacedSilently(t *testing.T) {
 	wipe(m, "london")
 	m.Start("kyiv", "london")
 	harness.WantText(t, m.Do(3, "backup", "-o", late, "--at", "london", "--local").Stderr, "the record on london's node is empty")
-	harness.WantText(t, m.Do(2, "backup", "-o", late, "--at", "kyiv", "--local").Stderr, "with 3 moves", "has 2 moves", "--force")
-	if now, err := os.ReadFile(late); err != nil || !bytes.Equal(now, good) {
+	harness.WantText(t, m.Do(0, "backup", "-o", late, "--at", "kyiv", "--local").Stderr, "1 move that the new one lacks", "Renamed the old file to "+late+".replaced-")
+	kept, err := filepath.Glob(late + ".replaced-*")
+	m.Must(err)
+	if now, err := os.ReadFile(kept[0]); err != nil || !bytes.Equal(now, good) {
 		t.Errorf("the good backup was changed (error: %v)", err)
 	}
-	harness.WantText(t, m.Do(0, "backup", "-o", late, "--at", "kyiv", "--local", "--force").Stderr, "Renamed the old file to "+late+".replaced-")
 	m.Stop("kyiv", "london")
 
 	// A new cluster has other keys.
