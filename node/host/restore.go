@@ -42,6 +42,9 @@ type RestoreOptions struct {
 	// empty data folder. If Restore finds old data of these capitals, it renames their data
 	// folders.
 	Without []string
+
+	// Readmit has the ids of the capitals whose expulsion the restore may undo.
+	Readmit []string
 }
 
 // RestoreResult describes what was restored.
@@ -167,8 +170,16 @@ func (d *RestoreResult) prepare(all []*Config, o RestoreOptions) ([]node.RaftSer
 	if err == nil {
 		err = d.checkKeys(all, o)
 	}
-	if err == nil {
-		d.findDropped(all, o)
+	if err != nil {
+		return nil, err
+	}
+	present := make([]*record.Backup, len(all))
+	for i, c := range all {
+		present[i] = d.presentRecord(c, o.DryRun)
+	}
+	err = d.checkExpulsions(present, o.Readmit)
+	if err == nil || o.DryRun {
+		d.findDropped(all, present, o)
 	}
 	return servers, err
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/storage"
 	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/child"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -86,6 +87,40 @@ func (d *RestoreResult) checkReplaceable(c *Config, replace bool) error {
 	return err
 }
 
+// checkExpulsions returns an error if the restore would undo an expulsion that one of the present
+// records shows, unless readmit names the capital. A present record can be nil.
+func (d *RestoreResult) checkExpulsions(present []*record.Backup, readmit []string) error {
+	var undone []string
+	for _, id := range d.memberIDs() {
+		showsExpulsion := func(old *record.Backup) bool { return d.dropsExpulsion(old, id) && !isReadmitted(id, old, present) }
+		if slices.ContainsFunc(present, showsExpulsion) {
+			undone = append(undone, id)
+		}
+	}
+	if !slices.ContainsFunc(undone, func(id string) bool { return !slices.Contains(readmit, id) }) {
+		return nil
+	}
+	return fmt.Errorf("this would undo the expulsion of %s, because %s lacks that move. Capitals that are members again "+
+		"can read new moves and vote. Use a source that has the expulsion. Or add %s, and repeat the expulsion "+
+		"before you make other moves", strings.Join(undone, ", "), d.From, "--readmit "+child.Quote(strings.Join(undone, ",")))
+}
+
+// dropsExpulsion reports whether a capital is expelled in an old record, by a move that the restored record lacks.
+func (d *RestoreResult) dropsExpulsion(old *record.Backup, id string) bool {
+	if old == nil || !old.State.IsExpelled(id) {
+		return false
+	}
+	expels := func(e terms.Event) bool { return e.Kind == terms.EventExpelled && slices.Contains(e.Capitals, id) }
+	return slices.ContainsFunc(old.NotIn(d.Record), func(e terms.Entry) bool { return slices.ContainsFunc(e.Result.Events, expels) })
+}
+
+// isReadmitted reports whether one of some records continues the old one, and has admitted an expelled capital again.
+func isReadmitted(id string, old *record.Backup, records []*record.Backup) bool {
+	return slices.ContainsFunc(records, func(later *record.Backup) bool {
+		return later != nil && !later.State.IsExpelled(id) && len(old.NotIn(later)) == 0
+	})
+}
+
 // Dropped has moves that capitals had before a restore, and that the restored record lacks.
 type Dropped struct {
 	Capitals []string      // the ids of the capitals that have exactly these moves
@@ -93,9 +128,10 @@ type Dropped struct {
 }
 
 // findDropped sets d.Dropped, and warns about the moves of capitals that are not left out.
-func (d *RestoreResult) findDropped(configs []*Config, o RestoreOptions) {
-	for _, c := range configs {
-		old := d.presentRecord(c, o.DryRun)
+// The parameter "present" has the result of presentRecord for each capital.
+func (d *RestoreResult) findDropped(configs []*Config, present []*record.Backup, o RestoreOptions) {
+	for at, c := range configs {
+		old := present[at]
 		if old == nil {
 			continue
 		}
@@ -122,7 +158,7 @@ func (d *RestoreResult) findDropped(configs []*Config, o RestoreOptions) {
 // presentRecord returns the record that a capital has now, or nil if it has none that can be read.
 // If mayRun is true and the capital runs, presentRecord asks it.
 func (d *RestoreResult) presentRecord(c *Config, mayRun bool) *record.Backup {
-	if !hasData(c.DataFolder()) {
+	if !hasRecord(c.DataFolder()) {
 		return nil
 	}
 	b, _, err := d.readRecord(c.DataFolder())

@@ -9,8 +9,8 @@ Examples:
 
 The backup has no keys. Keep a private copy of each member's signing.key.
 
-Without --force, an existing backup is never replaced by one that has fewer
-moves or is from another cluster.
+An existing backup is replaced only if the new one has all its moves.
+Otherwise the old file is kept as FILE.replaced-TIMESTAMP.
 
 Exit status:
   0  the backup was saved
@@ -140,6 +140,9 @@ SOURCE is a file from "parley backup", a node's data directory, or a
 directory containing several nodes, in which case the longest record is used.
 To replace an existing record, add --force; the old data is renamed.
 
+A restore that would undo an expulsion shown in the replaced data is refused,
+unless you name the capital with --readmit.
+
 Restore every node, on every machine, from the same backup. The restored
 record gets a new history id.
 
@@ -168,8 +171,9 @@ Examples:
   parley rotate authority --ca new-ca
 
 "certificate" issues a new certificate from the cluster's CA. The node picks
-it up within a second. The old one stays valid until it expires or you
-replace the CA.
+it up within a second, and then takes moves only with the new one, so copy
+capital.key and capital.crt to your clients. The old one stays valid for
+reading until it expires or you replace the CA.
 
 "key" records a new signing key, in a move signed with the old one. Earlier
 keys stay in signing.key, so that older backups can still be restored.

@@ -52,6 +52,7 @@ func RestoreCommand(e *console.Env) *cli.Command {
 		Description: restoreHelp,
 		Flags: append(connect.TargetFlags(false),
 			&cli.StringSliceFlag{Name: "without", Usage: "continue without these capitals' nodes, given as `ID,ID`"},
+			&cli.StringSliceFlag{Name: "readmit", Usage: "let the restore undo the expulsion of these capitals, given as `ID,ID`"},
 			console.BoolFlag("force", "replace existing records; the old data is kept under another name"),
 			console.BoolFlag("dry-run", "check SOURCE and show what a restore would do, without changing anything"),
 			console.JSONFlag()),
@@ -89,8 +90,10 @@ func missingTarget(c *cli.Context) error {
 		return console.Usagef("%s\nAvailable clusters: %s", problem, console.And(clusters))
 	}
 	flags := console.FlagsAsTyped(c, "as")
-	if without := c.StringSlice("without"); len(without) > 0 {
-		flags = append(flags, advice.Flag("without", strings.Join(without, ","))...)
+	for _, flag := range []string{"without", "readmit"} {
+		if ids := c.StringSlice(flag); len(ids) > 0 {
+			flags = append(flags, advice.Flag(flag, strings.Join(ids, ","))...)
+		}
 	}
 	for _, flag := range console.Those([]string{"force", "json"}, c.Bool) {
 		flags = append(flags, "--"+flag)
@@ -99,20 +102,20 @@ func missingTarget(c *cli.Context) error {
 	return console.Usagef("%s\nThe only cluster here is %s. To restore it, run:\n  %s", problem, clusters[0], command)
 }
 
-// leftOut returns the ids of the capitals that --without names. The settings know most capitals;
+// namedBy returns the ids of the capitals that a flag names. The settings know most capitals;
 // for the others, it reads the backup.
-func leftOut(c *cli.Context, configs []*host.Config) []string {
+func namedBy(c *cli.Context, flag string, configs []*host.Config) []string {
 	var ids []string
 	for _, x := range configs {
 		ids = append(append(ids, x.Capital), console.NamesOf(x.Peers, func(p host.Peer) string { return p.Capital })...)
 	}
-	without := strings.FieldsFunc(strings.Join(c.StringSlice("without"), ","), func(r rune) bool { return r == ',' })
-	if slices.ContainsFunc(without, func(word string) bool { return !slices.Contains(ids, word) }) {
+	words := strings.FieldsFunc(strings.Join(c.StringSlice(flag), ","), func(r rune) bool { return r == ',' })
+	if slices.ContainsFunc(words, func(word string) bool { return !slices.Contains(ids, word) }) {
 		if read, _ := host.Restore(nil, c.Args().First(), host.RestoreOptions{DryRun: true}); read.Record != nil { // the restore reports the error
 			ids = append(ids, console.NamesOf(read.Record.State.Charter().Capitals, func(x terms.Capital) string { return x.ID })...)
 		}
 	}
-	return console.NamesOf(without, func(word string) string { return scenarios.MatchID(word, ids) })
+	return console.NamesOf(words, func(word string) string { return scenarios.MatchID(word, ids) })
 }
 
 func restore(e *console.Env, c *cli.Context) error {
@@ -120,7 +123,7 @@ func restore(e *console.Env, c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	without := leftOut(c, configs)
+	without, readmit := namedBy(c, "without", configs), namedBy(c, "readmit", configs)
 	if as := c.String("as"); as != "" && configs != nil { // PARLEY_AS and contexts do not count here: without --as, all capitals are restored
 		ids := console.NamesOf(configs, func(x *host.Config) string { return x.Capital })
 		if as = scenarios.MatchID(as, ids); !slices.Contains(ids, as) {
@@ -128,7 +131,8 @@ func restore(e *console.Env, c *cli.Context) error {
 		}
 		configs = slices.DeleteFunc(configs, func(x *host.Config) bool { return x.Capital != as && !slices.Contains(without, x.Capital) })
 	}
-	done, err := host.Restore(configs, c.Args().First(), host.RestoreOptions{Replace: c.Bool("force"), DryRun: c.Bool("dry-run"), Without: without})
+	options := host.RestoreOptions{Replace: c.Bool("force"), DryRun: c.Bool("dry-run"), Without: without, Readmit: readmit}
+	done, err := host.Restore(configs, c.Args().First(), options)
 	for _, text := range done.Warnings {
 		e.PrintErr("parley: %s", text)
 	}
