@@ -126,3 +126,40 @@ func (n *Node) expelledReply(capital string) (a reply, expelled bool) {
 	}
 	return a, reason != ""
 }
+
+// refuseExpelled returns the leader's refusal of an expelled capital's new moves. The state machine
+// would refuse them too, but it would put them into the record, with their text. A move whose number
+// is taken is not new: the state machine answers it with the first result, and records nothing.
+func (n *Node) refuseExpelled(ctx context.Context, s *terms.Submission) (*terms.Result, error) {
+	first := &s.Moves[0]
+	// An expelled capital can be the leader until Raft has removed it, and only the leader records deadlines.
+	isOwnClock := len(s.Moves) == 1 && first.Capital == n.cfg.ID && first.Verb == terms.VerbClock && first.Text == ""
+	if isOwnClock || first.Capital == "" || !n.mayBeExpelled(first.Capital) {
+		return nil, nil
+	}
+	index, err := n.readIndex(ctx)
+	if err == nil {
+		err = n.waitApplied(ctx, index)
+	}
+	if err != nil {
+		return nil, err
+	}
+	isNew := false
+	n.fsm.View(func(state *terms.State) { isNew = first.Number > state.LastNumber(first.Capital) })
+	if a, expelled := n.expelledReply(first.Capital); expelled && isNew {
+		return &a.Result, nil
+	}
+	return nil, nil
+}
+
+// mayBeExpelled reports whether a capital is expelled in this node's record, or is not in Raft's
+// configuration. A leader that has just started knows the configuration before it has applied its log.
+func (n *Node) mayBeExpelled(capital string) (expelled bool) {
+	n.fsm.View(func(s *terms.State) { expelled = s.IsExpelled(capital) })
+	r, err := n.currentRaft()
+	if expelled || err != nil {
+		return expelled
+	}
+	servers := r.GetConfiguration().Configuration().Servers
+	return !slices.ContainsFunc(servers, func(s raft.Server) bool { return string(s.ID) == capital })
+}

@@ -78,6 +78,9 @@ func TestExpelledCapital(t *testing.T) {
 				if err != nil || r.Outcome != Refused || r.Result.Code != terms.RefusedNotAllowed {
 					t.Errorf("Submit at moscow returned %+v, %v, want Code:%s", r, err, terms.RefusedNotAllowed)
 				}
+				if r.Result.Sequence != 0 || len(c.nodes[c.leader()].Record()) != 4 {
+					t.Errorf("the record has a move of the expelled capital: %+v", r)
+				}
 				for _, kind := range []string{kindLost, kindVote} {
 					q := request{Kind: kind, Wait: time.Minute}
 					if a := c.nodes[c.leader()].answer(context.Background(), "moscow", q.encode()); !strings.Contains(a.Result.Reason, "has been expelled") {
@@ -167,6 +170,35 @@ func TestExpulsionNeedsAMajority(t *testing.T) {
 		claimExpulsion("washington")
 		if reason := c.checkExpelled("moscow"); reason != "out" {
 			t.Errorf("three of five capitals say that moscow is expelled: moscow accepted the reason %q, want \"out\"", reason)
+		}
+	})
+}
+
+func TestExpelledCapitalCanOnlyRetry(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := foundedCluster(t, "kyiv", "london", "moscow", "washington")
+		defer c.stop()
+		first := c.submit("moscow", statement("before"))
+		recorded := c.nodes[c.leader()].Record()
+		c.expel("moscow")
+		leader := c.nodes[c.leader()]
+		length := len(leader.Record())
+
+		encoded, err := recorded[len(recorded)-1].Move.AsSubmission().Encode()
+		if err != nil {
+			t.Fatal(err)
+		}
+		a := leader.recordAll(withTimeout(t, time.Minute), encoded)
+		if len(a.Results) != 1 || a.Results[0].Refused || a.Results[0].Sequence != first.Result.Sequence {
+			t.Errorf("a retry got %+v, want the first result %+v", a, first.Result)
+		}
+		for _, m := range []terms.Move{statement("after"), {Verb: terms.VerbClock, Text: "after"}} {
+			if r := c.submit("moscow", m); r.Result.Code != terms.RefusedNotAllowed {
+				t.Errorf("the new move %+v got %+v, want the code %s", m, r, terms.RefusedNotAllowed)
+			}
+		}
+		if got := leader.Record(); len(got) != length {
+			t.Errorf("the expelled capital has added %+v", got[length:])
 		}
 	})
 }

@@ -78,6 +78,12 @@ func (n *Node) recordAll(ctx context.Context, encoded []byte) reply {
 			return a
 		}
 	}
+	if refused, err := n.refuseExpelled(ctx, s); err != nil {
+		return failed(notStored, err)
+	} else if refused != nil {
+		a.Results = []terms.Result{*refused}
+		return a
+	}
 	a.Results, a.Index, err = n.apply(ctx, &s.Moves[0], encoded)
 	if f := fateOf(err); f != answered {
 		a = failed(f, err)
