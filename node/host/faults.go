@@ -122,7 +122,11 @@ func (c *Conference) Restart(ctx context.Context, config *Config, s StartOptions
 	if pid != 0 {
 		return fmt.Errorf(`%s is running but not responding; run %s first`, config.Capital, c.command("crash", config.Capital))
 	}
-	if _, err := c.startIdle(ctx, []*Config{config}, s); err != nil {
+	started, err := c.startIdle(ctx, []*Config{config}, s)
+	if err != nil {
+		return err
+	}
+	if _, err := started.Failed(); err != nil {
 		return err
 	}
 	return removeIfThere(config.path(crashedFile)) // not earlier: parley up ends if no capital runs or has crashed

@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
 
@@ -63,8 +64,15 @@ type StartOptions struct {
 func (c *Config) Ready() string { return c.Capital + ": listening on " }
 
 // Processes has the processes that Conference.Start has started: one for each capital that did not
-// run yet.
-type Processes struct{ all []process }
+// run yet, and could start.
+type Processes struct {
+	all    []process
+	failed []string // the ids of the capitals that could not start
+	errs   []error  // why, for each of them
+}
+
+// Failed returns the ids of the capitals that could not start, and their errors.
+func (p *Processes) Failed() ([]string, error) { return p.failed, errors.Join(p.errs...) }
 
 // process is the process of one capital.
 type process struct {
@@ -73,8 +81,10 @@ type process struct {
 }
 
 // Start starts a process for each capital of the conference, and returns when all capitals are
-// ready. If one of them cannot start, Start stops those that it has started. If a capital already
-// runs, Start returns a [*RunningError], unless s.Detached is true: then the capital continues.
+// ready or have failed: see [Processes.Failed]. Such a failure is an error only if no capital runs,
+// or if the conference is new, because its founding needs all capitals. After an error, Start stops
+// those that it has started. If a capital already runs, Start returns a [*RunningError], unless
+// s.Detached is true: then the capital continues.
 func (c *Conference) Start(ctx context.Context, s StartOptions) (*Processes, error) {
 	var idle []*Config
 	for _, config := range c.Configs {
@@ -90,14 +100,27 @@ func (c *Conference) Start(ctx context.Context, s StartOptions) (*Processes, err
 	}
 	for tries := 1; ; tries++ { // another process may take a port that was free a moment ago
 		p, err := c.startIdle(ctx, idle, s)
-		if err == nil || tries == 3 || !errors.Is(err, ErrPortInUse) {
-			return p, err
+		if err != nil {
+			return nil, err
+		}
+		failed, err := p.Failed()
+		switch {
+		case err == nil:
+			return p, nil
+		case tries < 3 && errors.Is(err, ErrPortInUse):
+			_ = p.Stop() // the next try reports a process that is left
+		case !slices.ContainsFunc(c.Configs, (*Config).WasFounded):
+			_ = p.Stop() // the first error is the cause
+			return nil, p.errs[0]
+		case len(failed) == len(c.Configs):
+			return nil, err
+		default:
+			return p, nil
 		}
 	}
 }
 
-// startIdle starts the capitals that do not run yet. If one of them cannot start, startIdle stops
-// those that it has started.
+// startIdle starts the capitals that do not run yet. One that cannot start does not stop the others.
 func (c *Conference) startIdle(ctx context.Context, idle []*Config, s StartOptions) (*Processes, error) {
 	if err := c.AvoidBusyPorts(idle, s.Notices); err != nil {
 		return nil, err
@@ -106,22 +129,36 @@ func (c *Conference) startIdle(ctx context.Context, idle []*Config, s StartOptio
 	if s.Detached {
 		start = child.StartDetached
 	}
-	p := &Processes{}
-	for _, config := range idle {
+	tooLate := fmt.Errorf("the node was not ready after %s", textfile.Duration(startTime))
+	limited, cancel := context.WithTimeoutCause(ctx, startTime, tooLate)
+	defer cancel()
+	all, errs := make([]process, len(idle)), make([]error, len(idle))
+	var waits sync.WaitGroup
+	for i, config := range idle {
 		one, err := start(s.Command(config))
 		if err != nil {
-			return nil, errors.Join(fmt.Errorf("cannot start %s: %w", config.Capital, err), p.Stop())
+			errs[i] = fmt.Errorf("cannot start %s: %w", config.Capital, err)
+			continue
 		}
-		p.all = append(p.all, process{one, config})
+		all[i] = process{one, config}
+		waits.Go(func() {
+			if errs[i] = all[i].await(limited); errs[i] != nil {
+				_ = (&Processes{all: all[i : i+1]}).Stop() // the first error is the cause
+			}
+		})
 	}
-	tooLate := fmt.Errorf("the node was not ready after %s", textfile.Duration(startTime))
-	ctx, cancel := context.WithTimeoutCause(ctx, startTime, tooLate)
-	defer cancel()
-	for _, one := range p.all {
-		if err := one.await(ctx); err != nil {
-			_ = p.Stop() // the first error is the cause
-			return nil, err
+	waits.Wait()
+	p := &Processes{}
+	for i, err := range errs {
+		if err == nil {
+			p.all = append(p.all, all[i])
+		} else {
+			p.failed, p.errs = append(p.failed, idle[i].Capital), append(p.errs, err)
 		}
+	}
+	if ctx.Err() != nil && len(p.errs) > 0 {
+		_ = p.Stop()
+		return nil, p.errs[0]
 	}
 	return p, nil
 }

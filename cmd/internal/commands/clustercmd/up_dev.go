@@ -23,6 +23,7 @@ type capitals interface {
 	ExitReason(capital string) string // how the capital's process has ended; "" while it runs
 	Ended() <-chan struct{}           // closed when all processes have ended
 	Started() []string                // ids of the capitals that this command has started as processes
+	Failed() ([]string, error)        // ids of the capitals that could not start, and why
 	Stop() error                      // stops all capitals
 }
 
@@ -71,6 +72,9 @@ func (h *hosts) Ended() <-chan struct{} { return nil }
 
 // Started returns nil: the capitals have no processes of their own.
 func (h *hosts) Started() []string { return nil }
+
+// Failed returns nothing: capitals in this process start all together, or not at all.
+func (h *hosts) Failed() ([]string, error) { return nil, nil }
 
 func (h *hosts) Stop() error {
 	h.end()

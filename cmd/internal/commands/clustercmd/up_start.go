@@ -3,6 +3,7 @@ package clustercmd
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/urfave/cli/v2"
@@ -68,6 +69,22 @@ func start(ctx context.Context, e *console.Env, c *cli.Context, conference *host
 		return nil, err
 	}
 	return startInProcess(ctx, e, conference)
+}
+
+// awaitWritableWithout waits until a move can be recorded. It does not wait if that needs nodes that could not start.
+func awaitWritableWithout(ctx context.Context, c *host.Conference, failed []string) error {
+	if len(failed) == 0 {
+		return c.AwaitWritable(ctx)
+	}
+	s, err := connect.SessionOf(c)
+	if err != nil {
+		return err
+	}
+	defer s.Close()
+	if voters := s.Network(ctx).Voters; len(voters) > 0 && !host.HasQuorumWithout(voters, failed) {
+		return fmt.Errorf("up: there is no quorum without %s, which could not start", console.And(failed))
+	}
+	return c.AwaitWritable(ctx)
 }
 
 // stopAll stops the nodes that the cluster's directory has now, so also those that were admitted since the start.

@@ -101,7 +101,8 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 			continue
 		}
 		if err != nil {
-			return "", err
+			skipped = append(skipped, err)
+			continue
 		}
 		changed = append(changed, config.Capital)
 	}
@@ -118,6 +119,9 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 	}
 	if len(frozen) > 0 {
 		skipped = append(skipped, errors.New("cannot restart "+console.And(frozen)+". "+s.DownAdvice(frozen...)))
+	}
+	if len(skipped) > 0 && len(sentences) == 0 {
+		return "", errors.Join(skipped...)
 	}
 	if len(skipped) > 0 {
 		f.Capitals = changed
