@@ -34,9 +34,15 @@ func (s *server) submitWithTime(ctx context.Context, asked *MoveRequest) (node.R
 	arrived, move, inDoubt := asked.Move, asked.Move, false
 	lacksVersion := LacksVersion(&move) && !s.opt.AnswerUnseen
 	given := s.answerGiven(0)
+	switch refusal, err := s.checkNamedVersion(ctx, &move); {
+	case err != nil:
+		return notSent(move.Number, false, fmt.Errorf("%s has not received that version of the plan", s.capital.ID()), err)
+	case refusal != "":
+		return s.refuse(ctx, arrived, move.Number, unseen(refusal))
+	}
 	known := 0
-	if move.Verb == terms.VerbAmend && move.NoConsent && move.Version == 0 {
-		known = s.versionKnown(ctx, move.Plan, given)
+	if move.Verb == terms.VerbAmend && move.NoConsent {
+		known = s.versionAmended(ctx, move, given)
 	}
 	for tries := 1; ; tries++ {
 		if lacksVersion {

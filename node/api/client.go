@@ -210,6 +210,19 @@ func (c *Client) Plan(ctx context.Context, id string, consistency node.Consisten
 	return read[PlanAnswer](ctx, c, "/v1/plans/"+url.PathEscape(id), consistency)
 }
 
+// NoteShown tells the client's own node that its capital has been shown a version of a plan, as a vote on that
+// version can require after a restore. It has no effect if the plan has a later version by now.
+func (c *Client) NoteShown(ctx context.Context, id string, version int) error {
+	for _, consistency := range []node.Consistency{node.Local, node.Linearizable} {
+		path := withQuery(ctx, "/v1/plans/"+url.PathEscape(id), "shown", strconv.Itoa(version), "consistency", nameOf(consistency))
+		a, err := fetch[PlanAnswer](ctx, c, http.MethodGet, c.bases[0]+path, nil)
+		if a.Plan.Version >= version || err != nil && !isNotFound(err) {
+			return err
+		}
+	}
+	return nil
+}
+
 // Charter reads the conference's charter.
 func (c *Client) Charter(ctx context.Context, consistency node.Consistency) (*terms.Charter, error) {
 	a, err := read[CharterAnswer](ctx, c, "/v1/charter", consistency)

@@ -61,8 +61,8 @@ func (s *server) lacksProof(r *node.Receipt, asked *MoveRequest) bool {
 }
 
 // refuse makes a refusal final. If a copy of the move comes first, it returns the result of that instead.
-// While the log has decided neither, the outcome is unknown. What it submits has no time and needs no
-// version, so submitWithTime does not call it again.
+// While the log has decided neither, the outcome is unknown. What it submits has no time, and is no yes or
+// a recorded one, so submitWithTime does not call it again.
 func (s *server) refuse(ctx context.Context, m terms.Move, number uint64, why terms.Result) (node.Receipt, error) {
 	m.Number, why.Refused = number, true
 	refusal := node.Receipt{Outcome: node.Refused, Number: number, Result: why}

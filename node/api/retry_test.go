@@ -68,6 +68,9 @@ func (l *slowLink) deliver() {
 // submitUntilKnown sends a move again with its number, as a client over HTTP does.
 func (l *slowLink) submitUntilKnown(t *testing.T, move terms.Move) node.Receipt {
 	s := newServer(l, withDefaults(Options{Clock: wallClock}))
+	if version := record.TextOf(l.record, "peace").Version; version > 1 && l.random.IntN(4) > 0 {
+		s.noteRead("peace", version, 0)
+	}
 	namesTime, namesVersion := l.random.IntN(4) == 0, l.random.IntN(2) == 0
 	for range 100 {
 		asked := MoveRequest{Move: move}
@@ -152,6 +155,13 @@ func withoutAnswer(t *testing.T, s *server, f *fake, move terms.Move) (held term
 	return held
 }
 
+// afterReading returns a server at which the capital has read a version of "peace".
+func afterReading(f *fake, version int) *server {
+	s := newServer(f, withDefaults(Options{Clock: stoppedClock}))
+	s.noteRead("peace", version, 0)
+	return s
+}
+
 var firstConsent = terms.Move{Verb: terms.VerbConsent, Plan: "peace", Number: 1}
 
 func TestOtherRequestsLeaveAYesItsVersion(t *testing.T) {
@@ -179,7 +189,7 @@ func TestTheLogDecidesAboutACopy(t *testing.T) {
 		f := newFake(t, "kyiv")
 		f.write()
 		f.write()
-		held := withoutAnswer(t, newServer(f, withDefaults(Options{Clock: stoppedClock})), f, firstConsent)
+		held := withoutAnswer(t, afterReading(f, 2), f, firstConsent)
 		f.submit = func(terms.Move) (node.Receipt, error, bool) {
 			if comesFirst {
 				f.apply(held)
@@ -189,7 +199,7 @@ func TestTheLogDecidesAboutACopy(t *testing.T) {
 		for _, hasRead := range []bool{false, true} { // the first answer is lost
 			s := newServer(f, withDefaults(Options{Clock: stoppedClock, Restarted: true}))
 			if hasRead {
-				s.noteRead("peace", 2, nil)
+				s.noteRead("peace", 2, 0)
 			}
 			r, err := s.submitWithTime(t.Context(), &MoveRequest{Move: firstConsent})
 			if counts := !f.apply(held).Refused; r.Outcome != want || counts != comesFirst {
@@ -232,14 +242,14 @@ func TestAnExpelledCapitalStopsRetrying(t *testing.T) {
 	}
 }
 
-// The leader refuses the time of a retry. The first copy, for which an earlier process has guessed another version, counts.
+// The leader refuses the time of a retry. The first copy, for which an earlier process has chosen another version, counts.
 func TestAnEarlyRetryFindsItsCopy(t *testing.T) {
 	f := newFake(t, "kyiv")
 	f.write()
 	s := newServer(f, withDefaults(Options{Clock: stoppedClock, Restarted: true}))
-	s.noteRead("peace", 1, nil)
+	s.noteRead("peace", 1, 0)
 	f.write()
-	held := withoutAnswer(t, newServer(f, withDefaults(Options{Clock: stoppedClock})), f, firstConsent)
+	held := withoutAnswer(t, afterReading(f, 2), f, firstConsent)
 	f.submit = func(m terms.Move) (node.Receipt, error, bool) {
 		f.apply(held)
 		return node.Receipt{Outcome: node.Refused, Number: 1, Result: terms.Result{Code: terms.RefusedTime}}, nil, m.Time > stoppedClock()

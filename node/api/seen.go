@@ -3,7 +3,6 @@ package api
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -30,7 +29,7 @@ func isYes(m *terms.Move) bool {
 }
 
 // LacksVersion reports whether a move helps a text to pass, but does not say which version of it.
-// Its node then has to guess what the capital has read.
+// Its node then takes the version that the capital has seen, or refuses the move.
 func LacksVersion(m *terms.Move) bool { return isYes(m) && m.Version == 0 }
 
 // seenAnswer is the answer to GET /v1/plans/{id}/seen. It is empty if nobody has proposed the plan.
@@ -68,17 +67,11 @@ func (s *server) seen(w http.ResponseWriter, r *request) error {
 	return sendJSON(w, http.StatusOK, a)
 }
 
-// noteRead notes the result of the capital's own read of a plan. If its first read has failed, it may
-// read at another node. It sees there at least what this one has, and that version counts from now on.
-func (s *server) noteRead(plan string, version int, err error) {
-	firstHasFailed := errors.Is(err, node.ErrUnavailable) && !s.texts.of(plan).asked
-	switch {
-	case err == nil:
-		s.texts.raise(plan, version, true)
-	case firstHasFailed && s.hadBeforeRestart(plan):
-		s.texts.raise(plan, 0, true)
-	case firstHasFailed:
-		s.texts.raise(plan, s.versionIn(s.capital.Stats(), plan), true)
+// noteRead notes the capital's own read of a plan; version is 0 if the node has no such plan. If the client
+// has shown a version already, the read vouches for no other, and does not hold later votes to that one.
+func (s *server) noteRead(plan string, version, shown int) {
+	if shown == 0 || shown == version {
+		s.texts.raise(plan, version, shown == 0)
 	}
 }
 
@@ -102,10 +95,25 @@ func (s *server) versionKnown(ctx context.Context, plan string, given answerTime
 		s.refresh(ctx)
 	}
 	_, _ = s.capital.ReadExclusive(ctx, node.Local, func(*terms.State) {}) // waits for the state machine
-	if s.hadBeforeRestart(plan) {
+	switch latest := s.versionIn(log, plan); {
+	case latest <= seen.version:
 		return seen.version
+	case latest == 1 && !s.hadBeforeRestart(plan):
+		return 1
 	}
-	return max(seen.version, s.versionIn(log, plan))
+	return 0
+}
+
+// versionAmended returns the version that an amendment without consent builds on, if its author knows that text, or 0.
+func (s *server) versionAmended(ctx context.Context, m terms.Move, given answerTime) int {
+	if m.Version == 0 {
+		return s.versionKnown(ctx, m.Plan, given)
+	}
+	m.NoConsent = false
+	if refusal, err := s.checkNamedVersion(ctx, &m); refusal != "" || err != nil {
+		return 0
+	}
+	return m.Version
 }
 
 // versionSeen returns the version of a plan that the capital meant when it answered.
@@ -134,7 +142,7 @@ const readAgain = "review the plan and vote again"
 func (s *server) cannotTell(plan string, present int) seenAnswer {
 	why := ""
 	if s.hadBeforeRestart(plan) && s.texts.of(plan).version == 0 {
-		why = ", because the node has restarted"
+		why = ": it has seen no read since it restarted"
 	}
 	return seenAnswer{Refusal: fmt.Sprintf("the move specifies no version, and its node cannot tell which version of %.64s was "+
 		"read%s. The current version is %d: %s", plan, why, present, readAgain)}

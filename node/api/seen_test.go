@@ -47,7 +47,13 @@ func TestWhichVersionAnAnswerGoesTo(t *testing.T) {
 		lacks bool   // the capital's log lacks the plan
 		want  terms.Refusal
 	}{
-		{"write write consent", false, ""},
+		{"write write consent", false, terms.RefusedUnseen},
+		{"write write abstain", false, terms.RefusedUnseen},
+		{"write write lift", false, terms.RefusedUnseen},
+		{"write write amend", false, terms.RefusedUnseen},
+		{"write consent write consent", false, terms.RefusedUnseen},
+		{"write amend consent", false, ""},
+		{"write write fail-to-read consent", false, terms.RefusedUnseen},
 		{"write read write consent", false, terms.RefusedVersion},
 		{"write read write abstain", false, terms.RefusedVersion},
 		{"write read write amend", false, terms.RefusedVersion},
@@ -55,8 +61,8 @@ func TestWhichVersionAnAnswerGoesTo(t *testing.T) {
 		{"write read write veto", false, ""},
 		{"write read write read consent", false, ""},
 		{"write read amend consent", false, ""},
-		{"write others-read write consent", false, ""},
-		{"write fail-to-read write consent", false, terms.RefusedVersion},
+		{"write write others-read consent", false, terms.RefusedUnseen},
+		{"write fail-to-read write consent", false, terms.RefusedUnseen},
 		{"fail-to-read write write consent", false, terms.RefusedUnseen},
 		{"fail-to-read write consent", false, ""},
 		{"miss write write consent", false, terms.RefusedUnseen},
@@ -201,7 +207,7 @@ func TestANumberedYesAfterARestart(t *testing.T) {
 	if a, err := client.SubmitUntilKnown(within(t, testTime), consent); err != nil || a.Code != terms.RefusedUnseen {
 		t.Errorf("as the first move: got %+v, %v; want it refused", a, err)
 	}
-	_, _ = client.Submit(t.Context(), terms.Move{Verb: terms.VerbSay})
+	_, _ = client.Submit(t.Context(), terms.Move{Verb: terms.VerbAbstain, Plan: "peace", Version: 2})
 	consent.Number = 3 // the refusal has used one
 	if a, err := client.Submit(t.Context(), consent); err != nil || a.Outcome != node.Recorded {
 		t.Errorf("after another move: got %+v, %v; want it recorded", a, err)
@@ -245,12 +251,12 @@ func TestVersionAtAnEarlierRelease(t *testing.T) {
 	want(time.Minute, 0, true)
 }
 
-func TestFailedReadsTakeLittleMemory(t *testing.T) {
+func TestReadsOfUnknownPlansTakeLittleMemory(t *testing.T) {
 	s := newServer(newFake(t, "kyiv"), withDefaults(Options{}))
-	s.noteRead(strings.Repeat("x", maxIDBytes+1), 0, node.ErrUnavailable)
+	s.noteRead(strings.Repeat("x", maxIDBytes+1), 0, 0)
 	long := len(s.texts.plans)
 	for i := range 2 * maxAsked {
-		s.noteRead(strconv.Itoa(i), 0, node.ErrUnavailable)
+		s.noteRead(strconv.Itoa(i), 0, 0)
 	}
 	if long != 0 || len(s.texts.plans) != maxAsked {
 		t.Errorf("%d long and %d short ids are kept", long, len(s.texts.plans))

@@ -18,7 +18,7 @@ type textsSeen struct {
 
 // planSeen is what a capital has seen of a plan.
 type planSeen struct {
-	asked   bool      // it has read the plan here, or has tried to
+	asked   bool      // it has read the plan here, or has found that there is none
 	version int       // the latest version that it has read, written or said yes to
 	changed time.Time // when one of the two was set last
 }
@@ -39,7 +39,7 @@ type sentYes struct {
 const (
 	maxSent = terms.MaxMoves // no more moves of a capital can be without an outcome
 
-	// A read that fails can name any id. It is noted only if there are fewer plans than maxAsked.
+	// A read of an unknown plan can name any id. It is noted only if there are fewer plans than maxAsked.
 	maxAsked   = 1024
 	maxIDBytes = 256
 )
@@ -105,7 +105,7 @@ func (t *textsSeen) noteOutcome(m terms.Move, r *node.Receipt, given answerTime,
 	case m.Verb == terms.VerbPropose:
 		t.raise(m.Plan, written, false)
 	case m.Verb == terms.VerbAmend:
-		if written == max(m.Version, known)+1 { // otherwise the text has changes of others that it has not seen
+		if written == known+1 || !m.NoConsent { // otherwise the text has changes of others that it has not seen
 			t.raise(m.Plan, written, false)
 		}
 	case isYes(&m):

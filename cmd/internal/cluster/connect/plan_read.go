@@ -13,6 +13,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
@@ -136,4 +137,22 @@ func (s *Session) ReadOpenPlans(ctx context.Context, state *api.State) {
 			state.Plans[i] = a.Plan
 		}
 	}
+}
+
+// VersionForAll returns the current version of a plan if the user has named the whole cluster's directory, and so
+// plays every capital. Otherwise it returns 0. It waits for no leader.
+func (s *Session) VersionForAll(ctx context.Context, id string) int {
+	if s.Folder == "" {
+		return 0
+	}
+	ctx, cancel := context.WithTimeout(ctx, LookUpTime)
+	defer cancel()
+	state, _ := s.latestReader().State(ctx, node.Local) // if no node answers, the move will say so
+	held := append(console.NamesOf(s.Configs, func(x *host.Config) string { return x.Capital }), s.unusableCapitals()...)
+	isElsewhere := func(x api.CapitalView) bool { return !x.Expelled && !slices.Contains(held, x.ID) }
+	if slices.ContainsFunc(state.Capitals, isElsewhere) {
+		return 0
+	}
+	plan, _ := PlanIn(&state, id)
+	return plan.Version
 }

@@ -34,18 +34,17 @@ func askingHelp(verb terms.Verb) string {
 		subject = "Without --no-consent, this move can cause"
 	}
 	return subject + ` a plan to be adopted.
-Always add --version with the version that you have read. If someone has
-amended the plan since, the move is refused, so you cannot support terms that
-you have never seen.
+With --version, it is refused if the plan has changed since that version.
 
 If you leave out --version and the plan is past version 1, Parley shows the
 plan and asks you to confirm. It asks only if you typed the command in a
 terminal yourself, with no redirection and without --json or --number. It
 never asks on Windows. One answer counts for all capitals in --as.
 
-When Parley doesn't ask, it uses the version that "parley plan" last showed
-to your capital, as if you had given it with --version. If your capital has
-never read the plan, Parley uses the latest version on your node.
+Otherwise, Parley uses the version that "parley plan" last showed to your
+capital. If there is none, and your capital has not written or named the
+current version, the move is refused. But if you use the whole cluster's
+directory, you play every capital, so Parley uses the current version.
 
 `
 }
@@ -89,6 +88,17 @@ func confirmText(ctx context.Context, e *console.Env, c *cli.Context, s *connect
 	}
 	m.Version, s.HeldSince = plan.Version, time.Time{}
 	return true, nil
+}
+
+// noteShown tells the capital's node that the user has the version of a move before her: in the question, on the
+// control page, or because the same command has written it. After a restore, the node refuses a yes without that.
+func noteShown(ctx context.Context, s *connect.Session, m *terms.Move) {
+	if m.Version <= 1 || !api.LacksVersion(&terms.Move{Verb: m.Verb, Plan: m.Plan}) {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, connect.LookUpTime)
+	defer cancel()
+	_ = s.OwnInterface().NoteShown(ctx, m.Plan, m.Version) // if it matters, the move is refused with advice
 }
 
 // askToSend prints a text and a question, and returns an error unless the answer is yes.

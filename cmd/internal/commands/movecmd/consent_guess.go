@@ -16,44 +16,16 @@ import (
 	"github.com/parley-sim/parley/sim/text"
 )
 
-// tellGuess says on standard error what a yes has gone to, if it has named no version or no length, and there were several.
+// tellGuess says on standard error what an extension has gone to, if it has named no length, and there were several.
 func tellGuess(e *console.Env, c *cli.Context, s *connect.Session, m *terms.Move, a *api.MoveAnswer) {
+	if a.Outcome != node.Recorded || !lacksLength(s, m) {
+		return
+	}
 	ctx, cancel := context.WithTimeout(c.Context, connect.DefaultWait)
 	defer cancel()
-	told := ""
-	switch {
-	case a.Outcome == node.Recorded && lacksLength(s, m):
-		told = guessedLength(ctx, s, m, a.Sequence)
-	case (a.Outcome == node.Recorded || a.MayBeRecorded) && api.LacksVersion(m):
-		amended := connect.VersionMadeBy(&terms.Entry{Move: *m, Result: a.Result}) - 1
-		told = guessedVersion(ctx, s, m, max(a.Version, amended))
-	}
-	if told != "" {
+	if told := guessedLength(ctx, s, m, a.Sequence); told != "" {
 		e.PrintErr("parley: warning: %s", text.Clean(told))
 	}
-}
-
-func guessedVersion(ctx context.Context, s *connect.Session, m *terms.Move, version int) string {
-	if version <= 1 {
-		return ""
-	}
-	record, _ := newestRecord(ctx, s) // the move is sent, so the warning is due even without the changes
-	words := wording.WordsForCommands(s.Charter)
-	proposed := 0
-	for i := range record {
-		x := &record[i]
-		words.Take(x)
-		if made := connect.VersionMadeBy(x); x.Move.Plan == m.Plan && x.Move.Verb == terms.VerbPropose && made <= version {
-			proposed = max(proposed, made)
-		}
-	}
-	told := fmt.Sprintf("no --version given, so Parley assumed version %d.\n", version)
-	told += changesOf(s.Charter, record, m.Plan, version)
-	if d := words.DraftOf(m.Plan, version); d != nil && proposed > 1 { // a new proposal can change anything
-		lines := append([]string{fmt.Sprintf("Version %d reads:", version)}, words.WholeDraft(d).Lines()...)
-		told += strings.Join(console.NamesOf(lines, text.OneLine), "\n  ") + "\n"
-	}
-	return told + "Use --version to make sure that you vote on the version you have read."
 }
 
 // newestRecord returns the record of any node, and what the leader adds to it if one answers soon.

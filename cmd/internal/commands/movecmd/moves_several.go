@@ -127,6 +127,9 @@ func makeMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 			defer cancel()
 		}
 	}
+	if isShown := j.confirmed != nil || j.consent != nil || console.IsFromPage(); isShown {
+		noteShown(ctx, s, move)
+	}
 	answer, err := Submit(ctx, e, c, s, move)
 	if err != nil {
 		return err

@@ -236,14 +236,6 @@ func TestAReplacementIsExplainedWherePeopleAct(t *testing.T) {
 func TestSeveralCapitalsGetAWarningOnce(t *testing.T) {
 	t.Parallel()
 	m := harness.StartCluster(t)
-	m.Do(0, "propose", "truce", "--as", "london")
-	m.Do(0, "amend", "truce", "--drop", "force", "--as", "london")
-	for _, id := range []string{"kyiv", "moscow"} {
-		m.Do(0, "plan", "truce", "--as", id)
-	}
-	if got := m.Do(0, "consent", "truce", "--as", "kyiv,moscow").Stderr; strings.Count(got, "no --version given") != 1 {
-		t.Errorf("want one warning, got:\n%s", got)
-	}
 	if got := m.Do(0, "expel", "moscow", "--as", "all").Out; strings.Count(got, "The voting rules do not change") != 1 {
 		t.Errorf("want one warning about the expulsion, got:\n%s", got)
 	}

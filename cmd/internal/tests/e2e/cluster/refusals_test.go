@@ -25,7 +25,8 @@ func TestARefusedMoveIsNotLost(t *testing.T) {
 	m.Want(0, "plans --at north")
 	m.Want(0, "crash north")
 	m.Want(0, "restart north")
-	m.Want(1, "consent truce --as north --json", "unseen")
+	refusal, _ := harness.RunParley(t, 1, "consent", "truce", "--json", "--data", filepath.Join(m.Folder, "north"))
+	harness.WantText(t, refusal, "unseen")
 	m.Want(1, "veto truce --as north --time 2020-01-01T00:00:00Z")
 	if out := m.Want(0, "plan truce", "1 of the 3 consents needed"); strings.Contains(out, "not recorded") {
 		t.Errorf("a refused move is called lost: %s", out)

@@ -46,11 +46,11 @@ func TestAGuessIsTold(t *testing.T) {
 	}
 	quiet("amend truce --set buffer=none --version 1 --as north")
 	m.Want(0, "plan truce --as south", "v2:", "77 days")
-	harness.WantText(t, warned(m, "amend truce --set aid=free --as south"), "Version 2, by North: buffer: none.", "--version")
+	quiet("amend truce --set aid=free --as south")
 	quiet("withdraw truce --as north")
 	quiet("propose truce --lasts 9d --as north")
 	m.Want(0, "plan truce --as south --json", `"lasts": "9d"`)
-	harness.WantText(t, warned(m, "consent truce --as south"), "proposed again", "9 days", "--version")
+	quiet("consent truce --as south")
 	quiet("consent truce --version 4 --as isle")
 	for _, extend := range []string{"extend truce", "extend pull", "extend truce", "extend pull"} {
 		quiet(extend + " --for 30d --as north")
