@@ -107,7 +107,7 @@ func TestTalksFromAFile(t *testing.T) {
 			m.Want(0, "plans --at south", "buffer: 15 km", "UN #2: road")
 			m.Want(0, "crash south")
 			m.Want(0, "restart")
-			m.Want(1, "consent truce --as south")
+			harness.LocalCluster{T: t, Folder: filepath.Join(m.Folder, "south")}.Want(1, "consent truce")
 			m.Want(1, "propose truce --as north,south", "nothing was sent for south")
 			m.Want(0, "skip 6d")
 			m.Want(0, "plan truce", "LAPSED", "South none")

@@ -72,5 +72,5 @@ func TestAReadWithoutACapitalIsNobodys(t *testing.T) {
 	m.Want(1, "plan nothing", `plan "nothing" not found`)
 	m.Want(1, "consent truce --as north", "current version is 2")
 	m.Want(0, "plan truce --as north", "narrow")
-	m.Want(0, "consent truce --as north", "version 2")
+	m.Want(0, "consent truce --as north", "consents to v2")
 }

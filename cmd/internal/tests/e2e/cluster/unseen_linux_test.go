@@ -38,7 +38,7 @@ func TestAVersionAfterARestoreMustBeShown(t *testing.T) {
 	for _, command := range []string{"down", "restore " + backup + " --force", "up --detach"} {
 		harness.RunParley(t, 0, append(strings.Fields(command), "--data", m.Folder)...)
 	}
-	m.Want(0, "amend truce --set zone=none --as isle,north", "North consents to v2")
+	m.Want(0, "amend truce --set zone=narrow --as isle,north", "North consents to v2")
 	for _, yes := range []string{"consent truce --version 2", "consent truce"} {
 		m.Want(1, yes+" --as south", "restored from a backup", "To read it: parley plan truce")
 	}
