@@ -100,8 +100,9 @@ plans: {deal: {starts: 2021-03-10, steps: {aid: {by: [north, south], every: 1d}}
 	for _, command := range []string{"propose deal --as isle", "amend deal --set flow=2 --version 1 --as isle", "plans --at north", "crash north", "restart"} {
 		m.Want(0, command)
 	}
-	_, advice, _ := strings.Cut(m.Want(1, "amend deal --set flow=3 --as north"), "Then retry: parley ")
-	m.Want(0, strings.ReplaceAll(advice, "'", ""))
+	north := harness.LocalCluster{T: t, Folder: filepath.Join(m.Folder, "north")}
+	_, advice, _ := strings.Cut(north.Want(1, "amend deal --set flow=3"), "Then retry: parley ")
+	north.Want(0, strings.ReplaceAll(advice, "'", ""))
 	m.Want(0, "consent deal --version 3 --as south")
 	if told := m.Want(0, "skip 100d", "100 times"); strings.Count(told, "→") != 2 {
 		t.Errorf("want one line for each party: %s", told)
