@@ -314,7 +314,12 @@ func (c *Client) submit(ctx context.Context, move terms.Move, tried bool) (MoveA
 	}
 	var sent atomic.Bool // whether the capital may have received the request; another goroutine sets it
 	traced := httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{WroteHeaders: func() { sent.Store(true) }})
-	answer, err := fetch[MoveAnswer](traced, c, http.MethodPost, c.bases[0]+withQuery(ctx, "/v1/moves"), &request)
+	target := c.bases[0] + withQuery(ctx, "/v1/moves")
+	answer, err := fetch[MoveAnswer](traced, c, http.MethodPost, target, &request)
+	if refusal, ok := errors.AsType[*Problem](err); ok && refusal.Code == CodeNotYours {
+		// The connection may be older than the client's certificate. Then the capital has closed it.
+		answer, err = fetch[MoveAnswer](traced, c, http.MethodPost, target, &request)
+	}
 	var p *Problem
 	switch {
 	case err == nil && (answer.Outcome == node.Recorded || answer.Outcome == node.Refused):

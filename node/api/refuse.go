@@ -70,6 +70,9 @@ func (s *server) refuse(ctx context.Context, m terms.Move, number uint64, why te
 		return refusal, nil
 	}
 	receipt, submitErr := s.submitWithTime(ctx, &MoveRequest{Move: standIn(m.Number)})
+	if receipt.Result.Code == terms.RefusedNotAllowed { // the capital is expelled, so no copy can be recorded
+		return receipt, submitErr
+	}
 	if receipt.Result.Sequence == 0 {
 		if !errors.Is(submitErr, node.ErrWrongNumber) {
 			return undecided(receipt, number, submitErr)

@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"crypto/tls"
 	"net/http"
 	"time"
 
@@ -147,6 +148,10 @@ type Options struct {
 	// Identify returns the capital in the certificate of a request's client. If it returns an
 	// error, the client can use only the routes that need no certificate, such as /v1/health.
 	Identify func(*http.Request) (capital string, err error)
+
+	// IsOwnCertificate reports whether a client has the certificate that the capital itself uses. Only
+	// such a client can make moves. If it is nil, every certificate of the capital counts.
+	IsOwnCertificate func(*tls.ConnectionState) bool
 
 	// Clock returns the time for moves that have none. But if the last move in the record has a
 	// later time, the new move gets that time.

@@ -20,8 +20,8 @@ import (
 
 // load is a cluster whose clients send moves to the leader's API, each on its own connection.
 type load struct {
-	nodes, clients, certificates int
-	moves                        int // of each client, in a round
+	nodes, clients int
+	moves          int // of each client, in a round
 }
 
 // BenchmarkAPI measures the processor time that a move costs all nodes together, without that of the clients.
@@ -32,8 +32,8 @@ func BenchmarkAPI(b *testing.B) {
 		b.Fatalf("%v\n%s", err, out)
 	}
 	for _, nodes := range []int{3, 5} {
-		for _, l := range []load{{nodes, 64, 1, 20}, {nodes, 64, 2, 20}, {nodes, 1, 1, 150}} {
-			name := fmt.Sprintf("nodes=%d/clients=%d/certificates=%d", l.nodes, l.clients, l.certificates)
+		for _, l := range []load{{nodes, 64, 20}, {nodes, 1, 150}} {
+			name := fmt.Sprintf("nodes=%d/clients=%d", l.nodes, l.clients)
 			b.Run(name, func(b *testing.B) { l.measure(b, program) })
 		}
 	}
@@ -80,14 +80,13 @@ func (l load) start(b *testing.B, program string) *cluster {
 	}
 	leader := configs[0]
 	makeLeader(b, leader)
-	for range l.certificates {
-		id := anotherCertificate(b, leader)
-		for range l.clients / l.certificates {
-			transport := &http.Transport{TLSClientConfig: id.Client(leader.Capital)}
-			b.Cleanup(transport.CloseIdleConnections)
-			client := api.NewClient(&http.Client{Transport: transport}, "https://"+leader.API.Address())
-			c.clients = append(c.clients, client)
-		}
+	id, err := identity.Open(leader.IdentityFolder(), nil)
+	must(b, err)
+	for range l.clients {
+		transport := &http.Transport{TLSClientConfig: id.Client(leader.Capital)}
+		b.Cleanup(transport.CloseIdleConnections)
+		client := api.NewClient(&http.Client{Transport: transport}, "https://"+leader.API.Address())
+		c.clients = append(c.clients, client)
 	}
 	c.send(b, 2) // the handshakes are not measured
 	return c
@@ -113,19 +112,6 @@ func makeLeader(b *testing.B, config *host.Config) {
 		}
 		time.Sleep(50 * time.Millisecond)
 	}
-}
-
-// anotherCertificate returns an identity of a capital with a certificate of its own.
-func anotherCertificate(b *testing.B, config *host.Config) *identity.Identity {
-	authority, err := identity.LoadAuthority(filepath.Join(config.IdentityFolder(), "..", "ca"))
-	must(b, err)
-	capital, err := identity.NewCapital(authority, config.Capital, nil, identity.ValidFor(time.Hour))
-	must(b, err)
-	folder := b.TempDir()
-	must(b, capital.Save(folder))
-	id, err := identity.Open(folder, nil)
-	must(b, err)
-	return id
 }
 
 // send lets all clients at once send some moves each.

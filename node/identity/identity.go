@@ -206,3 +206,8 @@ func (i *Identity) VerifyClient(state tls.ConnectionState) (capital string, err 
 func (i *Identity) VerifyServer(state tls.ConnectionState) (capital string, err error) {
 	return i.verify(state, x509.ExtKeyUsageServerAuth, time.Now())
 }
+
+// IsOwn reports whether a peer has presented the certificate that is in use here, and not another one of the capital.
+func (i *Identity) IsOwn(state *tls.ConnectionState) bool {
+	return state != nil && len(state.PeerCertificates) > 0 && state.PeerCertificates[0].Equal(i.Certificate())
+}
