@@ -227,3 +227,31 @@ func TestAfterARestoreAVersionNeedsARead(t *testing.T) {
 	_, _ = n.client.Submit(t.Context(), draft)
 	want("its own amendment of an unread text", terms.RefusedUnseen)
 }
+
+// lagging is a node that lacks the end of the record until it asks the leader.
+type lagging struct {
+	*shakyNode
+	length int
+}
+
+func (l *lagging) Record() []terms.Entry { return l.record[:l.length] }
+
+func (l *lagging) Read(ctx context.Context, c node.Consistency, see func(*terms.State)) (uint64, error) {
+	if c == node.Linearizable {
+		l.length = len(l.record)
+	}
+	return l.shakyNode.Read(ctx, c, see)
+}
+
+func TestANodeThatLacksTheRestoreAsksTheLeader(t *testing.T) {
+	n := newShakyNode(t)
+	n.asLondon(n.newText(terms.VerbPropose, "peace"))
+	behind := &lagging{n, len(n.record)}
+	n.restore(behind.length)
+	n.asLondon(n.newText(terms.VerbAmend, "peace"))
+	client, _ := serve(t, behind, Options{Clock: stoppedClock})
+	a, err := client.Submit(t.Context(), terms.Move{Verb: terms.VerbConsent, Plan: "peace", Version: 2})
+	if err != nil || a.Code != terms.RefusedUnseen {
+		t.Errorf("got %+v, %v; want it refused as unseen", a, err)
+	}
+}
