@@ -57,11 +57,22 @@ func (c *Config) Client() (*Client, error) {
 
 // Client returns a client for all capitals of the conference: see [Client.UseKeysOf].
 func (c *Conference) Client() (*Client, error) {
-	client, err := c.Configs[0].Client()
+	client, err := FirstWithKeys(c.Configs).Client()
 	if err == nil {
 		client.UseKeysOf(c.Configs)
 	}
 	return client, err
+}
+
+// FirstWithKeys returns the first capital whose keys can be read, so that one damaged folder does not
+// keep a client from the other capitals. If there is none, it returns the first capital.
+func FirstWithKeys(configs []*Config) *Config {
+	for _, c := range configs {
+		if _, err := identity.Load(c.IdentityFolder()); err == nil {
+			return c
+		}
+	}
+	return configs[0]
 }
 
 // UseKeysOf makes the client connect to each of these capitals with that capital's own certificate,

@@ -163,7 +163,7 @@ func SessionOf(c *host.Conference) (*Session, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Session{Client: client, Config: c.Configs[0], Configs: c.Configs, Folder: c.Folder, Given: c.Folder}
+	s := &Session{Client: client, Config: host.FirstWithKeys(c.Configs), Configs: c.Configs, Folder: c.Folder, Given: c.Folder}
 	s.choice.Cluster = advice.Flag("data", c.Folder)
 	s.addAdmittedPeers()
 	return s, nil

@@ -226,6 +226,9 @@ func FindCapital(c *cli.Context, mustName bool) (*Session, error) {
 			return nil, console.Usagef("%s", s.UnreadableText())
 		}
 		i := max(slices.Index(ids, who.As), 0)
+		if !s.Named && !mustName {
+			i = slices.Index(s.Configs, host.FirstWithKeys(s.Configs))
+		}
 		_, isPeer := s.Configs[0].RaftAddress(who.As)
 		unreadable := host.CheckReadable(filepath.Join(who.Data, who.As))
 		switch {

@@ -41,6 +41,14 @@ func TestADamagedNodeDoesNotStopTheOthers(t *testing.T) {
 	m.Want(0, "say still --as isle --wait 1m")
 
 	harness.RunParley(t, 0, "down", "--data", m.Folder)
+	if err := os.Remove(filepath.Join(m.Folder, "north", "capital.crt")); err != nil {
+		t.Fatal(err)
+	}
+	harness.WantText(t, up(), "capital.crt", "running without north")
+	m.Want(0, "crash south")
+	m.Want(3, "restart", "capital.crt", "Restarted: south")
+
+	harness.RunParley(t, 0, "down", "--data", m.Folder)
 	damage("south")
 	harness.WantText(t, up(), "no quorum without north and south", "Started: isle")
 	m.Want(0, "record --local --at isle", "hello")
