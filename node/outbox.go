@@ -19,22 +19,22 @@ import (
 // "has left" if it no longer waits for its outcome.
 //
 // Each attempt sends a copy of the move, with the same number. A move gets another number only when
-// no copy of it can be recorded any more.
+// no copy of it can be recorded any more. A move is sent only while a call waits for it.
 type outbox struct {
-	mu       sync.Mutex    // protects the fields from queue to cancel, and what they contain
-	queue    []*submitCall // the calls whose moves are in no submission yet
-	open     *submission   // the submission that has no answer yet; nil if there is none
-	answered []*submitCall // calls that no longer waited when the result of their recorded move arrived; a new call with the same move gets this result
-	waiting  int           // number of calls that still wait for their outcome
-	reason   string        // why the last attempt had no answer; "" if it had one
+	mu      sync.Mutex    // protects the fields from queue to cancel, and what they contain
+	queue   []*submitCall // the calls whose moves are in no submission yet
+	open    *submission   // the submission that has no answer yet; nil if there is none
+	waiting int           // number of calls that still wait for their outcome
+	reason  string        // why the last attempt had no answer; "" if it had one
 
-	attemptCtx context.Context    // the context of all attempts; ends when no call waits; nil if sendQueued does not run
+	attemptCtx context.Context    // the context of all attempts; ends when no call waits, or a call of the open submission leaves; nil if sendQueued does not run
 	cancel     context.CancelFunc // ends attemptCtx
 
 	// Used only on the goroutine of sendQueued, or under mu while that does not run:
 	numberKnown bool               // whether lastNumber is valid; false when the capital starts
 	lastNumber  uint64             // number of the capital's last recorded move
-	earlyCopy   uint64             // highest number of a move that was refused as early while a copy had no answer
+	earlyCopy   uint64             // highest number of a move that was dropped, or refused as early, while a copy had no answer
+	sharedCopy  uint64             // highest number of a dropped move that may still be recorded together with earlier ones
 	conference  string             // name of the conference; "" if it is not known
 	key         ed25519.PrivateKey // replaces Config.Key; nil while Config.Key is still used
 }
@@ -46,6 +46,7 @@ type submitCall struct {
 	format     int        // the format that the move needs; a move that must wait for an upgrade must not hold up others
 	numbered   bool       // the caller gave the number, so an earlier call may have submitted the move
 	left       bool       // the call no longer waits for the outcome
+	isFiller   bool       // there is no caller: see filler
 	why        error      // why the call no longer waits; nil while it waits
 	renumbered int        // how often the move got another number
 
@@ -65,22 +66,30 @@ type submission struct {
 // maxRenumber limits how often a move gets another number after its number was refused.
 const maxRenumber = 3
 
-// end sets the outcome of a call. It returns false if the call already had one.
-func (c *submitCall) end(receipt Receipt, err error) bool {
+// end sets the outcome of a call, unless it already has one.
+func (c *submitCall) end(receipt Receipt, err error) {
 	select {
 	case <-c.done:
-		return false
 	default:
 		c.receipt, c.err = receipt, err
 		close(c.done)
-		return true
 	}
 }
+
+// filler returns a clock move that uses up a number, so that the later moves of c's submission can keep theirs.
+// With other numbers, they could be recorded twice.
+func (c *submitCall) filler(number uint64) *submitCall {
+	move := terms.Move{Conference: c.move.Conference, Capital: c.move.Capital, Number: number, Verb: terms.VerbClock}
+	return &submitCall{move: move, left: true, isFiller: true, why: context.Canceled, done: make(chan struct{})}
+}
+
+// isGivenUp reports whether c has the move of a caller who no longer waits.
+func (c *submitCall) isGivenUp() bool { return c.left && !c.isFiller }
 
 // isRepeat reports whether a new call of Submit repeats this one: this call no longer waits for its
 // outcome, and the new call has the same move. The new move can lack its number and its conference.
 func (c *submitCall) isRepeat(move terms.Move) bool {
-	if !c.left || move.Number != 0 && move.Number != c.move.Number {
+	if !c.left || c.isFiller || move.Number != 0 && move.Number != c.move.Number {
 		return false
 	}
 	if move.Number = c.move.Number; move.Conference == "" {
@@ -89,22 +98,15 @@ func (c *submitCall) isRepeat(move terms.Move) bool {
 	return move.Digest() == c.move.Digest()
 }
 
-// add queues a move. The second result is true if the caller must start sendQueued. If s.open or
-// s.answered has the same move from a call that no longer waits, the move is not queued again: the
-// new call gets the outcome of that move.
+// add queues a move. The second result is true if the caller must start sendQueued. If no call waits
+// and s.open has the same move, the move is not queued again: the new call gets the outcome of that move.
 func (s *outbox) add(move terms.Move, encoded []byte) (c *submitCall, start bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	isRepeat := func(c *submitCall) bool { return c.isRepeat(move) }
-	if at := slices.IndexFunc(s.answered, isRepeat); at >= 0 {
-		c = s.answered[at]
-		s.answered = slices.Delete(s.answered, at, at+1)
-		return c, false
-	}
 	c = &submitCall{move: move, size: len(encoded), format: format.Of(encoded), numbered: move.Number != 0, done: make(chan struct{})}
 	at := -1
-	if s.open != nil {
-		at = slices.IndexFunc(s.open.calls, isRepeat)
+	if s.open != nil && s.waiting == 0 { // otherwise the move would overtake those that wait
+		at = slices.IndexFunc(s.open.calls, func(c *submitCall) bool { return c.isRepeat(move) })
 	}
 	if at >= 0 {
 		before := s.open.calls[at] // this earlier call may not have its receipt yet: see giveUp
@@ -121,8 +123,8 @@ func (s *outbox) add(move terms.Move, encoded []byte) (c *submitCall, start bool
 	return c, start
 }
 
-// giveUp is called when a call stops waiting. If other calls still wait, the call gets its receipt
-// now. Otherwise the attempts end, and then attemptContext gives the call its receipt.
+// giveUp is called when a call stops waiting. If its move is only queued and other calls still wait,
+// the call gets its receipt now. Otherwise the attempts end, and then attemptContext gives the call its receipt.
 func (s *outbox) giveUp(c *submitCall, why error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -133,24 +135,23 @@ func (s *outbox) giveUp(c *submitCall, why error) {
 	}
 	c.left, c.why = true, why
 	s.waiting--
-	if s.waiting == 0 {
-		s.cancel()
-	} else if at := slices.Index(s.queue, c); at >= 0 {
+	if at := slices.Index(s.queue, c); at >= 0 && s.waiting > 0 {
 		s.queue = slices.Delete(s.queue, at, at+1)
 		c.end(unknown(c.move.Number, c.numbered, 0, fmt.Errorf("this request ended before the move was sent to the leader: %w", why)))
 	} else {
-		c.end(unknown(c.move.Number, true, s.open.attempts, why))
+		s.cancel()
 	}
 }
 
 // attemptContext returns the context for the next attempts to send moves. If no call waits, it
 // returns nil, and sendQueued ends. If the previous context has ended, the calls that no longer
-// wait get their receipts. Their moves are dropped, unless they are in a submission that may
-// already be recorded.
+// wait get their receipts. Their moves are dropped. But while no call waits, a submission that may
+// already be recorded stays open, so that add can recognise a retry.
 func (s *outbox) attemptContext() context.Context {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.waiting > 0 && s.attemptCtx.Err() == nil {
+	hasGivenUp := s.open != nil && slices.ContainsFunc(s.open.calls, (*submitCall).isGivenUp)
+	if s.waiting > 0 && s.attemptCtx.Err() == nil && !hasGivenUp {
 		return s.attemptCtx
 	}
 	end := func(c *submitCall, mayBeRecorded bool, attempts int) {
@@ -169,6 +170,8 @@ func (s *outbox) attemptContext() context.Context {
 		if !o.doubt {
 			s.open = nil
 			s.requeue(o.calls)
+		} else if s.waiting > 0 {
+			s.dropGivenUp(o)
 		}
 	}
 	s.queue = slices.DeleteFunc(s.queue, func(c *submitCall) bool {
@@ -183,6 +186,28 @@ func (s *outbox) attemptContext() context.Context {
 		s.attemptCtx, s.cancel = context.WithCancel(context.Background())
 	}
 	return s.attemptCtx
+}
+
+// dropGivenUp takes the moves for which nobody waits out of the open submission, of which a copy may still be
+// recorded. Fillers or later moves compete with that copy for its numbers. The caller holds s.mu.
+func (s *outbox) dropGivenUp(o *submission) {
+	for i, c := range o.calls {
+		if !c.isGivenUp() {
+			continue
+		}
+		s.numberKnown = false // only the leader knows whether the number is taken
+		s.earlyCopy = max(s.earlyCopy, c.move.Number)
+		if i > 0 {
+			s.sharedCopy = max(s.sharedCopy, c.move.Number)
+		}
+		o.calls[i] = c.filler(c.move.Number)
+	}
+	for len(o.calls) > 0 && o.calls[len(o.calls)-1].isFiller {
+		o.calls = o.calls[:len(o.calls)-1]
+	}
+	if len(o.calls) == 0 {
+		s.open = nil
+	}
 }
 
 // abandon drops the open submission: see [Node.Abandon].
@@ -222,7 +247,7 @@ func (s *outbox) gather() *submission {
 		}
 	}
 	s.open = &submission{calls: slices.Clone(s.queue[:n]), time: first.move.Time}
-	s.queue, s.answered = slices.Delete(s.queue, 0, n), nil
+	s.queue = slices.Delete(s.queue, 0, n)
 	for i, c := range s.open.calls {
 		if c.move.Verb == terms.VerbCharter {
 			continue
@@ -232,6 +257,12 @@ func (s *outbox) gather() *submission {
 		}
 		if c.move.Conference == "" {
 			c.move.Conference = s.conference
+		}
+	}
+	if first.numbered && first.move.Number <= s.sharedCopy {
+		// Sent alone, the retry would be refused for a gap before its number, which the earlier copy can still close.
+		for number := first.move.Number - 1; number > s.lastNumber; number-- {
+			s.open.calls, s.open.doubt = slices.Insert(s.open.calls, 0, first.filler(number)), true
 		}
 	}
 	return s.open
@@ -256,6 +287,11 @@ func (c *submitCall) canJoin(other *submitCall) bool {
 func (s *outbox) finish(o *submission, a *reply) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	isTaken := a.Results[0].Code == terms.RefusedNumber && o.calls[0].move.Number <= a.Number
+	if isTaken && o.calls[0].isFiller { // an earlier copy may have come first, with the other moves: ask for their results
+		o.calls = o.calls[1:]
+		return
+	}
 	s.open = nil
 	// final is true if no copy of the submission can be recorded later. Either it is known what
 	// became of every attempt, or the record already has a move with the number of the first move.
@@ -270,6 +306,9 @@ func (s *outbox) finish(o *submission, a *reply) {
 		case result.Sequence > 0: // every other copy gets the same result
 			receipt.MayBeRecorded = false
 			s.lastNumber = max(s.lastNumber, c.move.Number)
+			if !result.Repeat { // the first number of every earlier submission is taken now
+				s.sharedCopy = 0
+			}
 		case result.Code == terms.RefusedNumber:
 			s.numberKnown = false
 			receipt.MayBeRecorded = !final
@@ -290,11 +329,7 @@ func (s *outbox) finish(o *submission, a *reply) {
 		if !c.left {
 			s.waiting--
 		}
-		if !c.end(receipt, nil) && result.Sequence > 0 { // the call has left, and may be repeated
-			kept := &submitCall{move: c.move, left: true, done: make(chan struct{})}
-			kept.end(receipt, nil)
-			s.answered = append(s.answered, kept)
-		}
+		c.end(receipt, nil)
 	}
 	s.requeue(again)
 }

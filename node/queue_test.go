@@ -80,7 +80,11 @@ func TestConcurrentRetries(t *testing.T) {
 			all.Go(func() {
 				move := statement(fmt.Sprint(i))
 				move.Number = numbers[i]
-				if r, err := c.nodes["london"].Submit(withTimeout(t, 5*time.Minute), move); err != nil || r.Outcome != Recorded {
+				r, err := c.nodes["london"].Submit(withTimeout(t, 5*time.Minute), move)
+				if errors.Is(err, ErrWrongNumber) && !r.MayBeRecorded { // another move has taken the number
+					r, err = c.nodes["london"].Submit(withTimeout(t, 5*time.Minute), statement(move.Text))
+				}
+				if err != nil || r.Outcome != Recorded {
 					t.Errorf("the second Submit returned %+v, %v for move %d, want it recorded", r, err, i)
 				}
 			})
@@ -192,13 +196,13 @@ func TestTakenNumbers(t *testing.T) {
 				t.Errorf("the move %q has the time %s, want %s", e.Move.Text, e.Move.Time, terms.Instant(i+1))
 			}
 		}
-		// Now no other moves get the numbers. If a caller has stopped waiting and submits its move
-		// again without a number, it gets the first result, and the move is not recorded twice.
+		// Now no other moves get the numbers. The move whose caller has stopped waiting is not sent
+		// again, and the other one keeps its number.
 		cutOff("recorded, number 8", "unknown, number 9, may be recorded", "recorded, number 10")
 		c.isolate("london", false)
 		all.Wait()
-		submit(time.Minute, statement("left"), "recorded, number 9")
+		submit(time.Minute, statement("left"), "recorded, number 11")
 		all.Wait()
-		c.checkStatements(strings.Fields("first before ghost0 ghost1 waits later0 later1 before left waits")...)
+		c.checkStatements(strings.Fields("first before ghost0 ghost1 waits later0 later1 before waits left")...)
 	})
 }

@@ -125,14 +125,10 @@ func TestMovesWithNumbers(t *testing.T) {
 		if r.Outcome != Unknown || r.MayBeRecorded || !errors.Is(err, ErrNotRecorded) {
 			t.Errorf("a new move without a number, without a majority: Submit returned %+v, %v, want ErrNotRecorded", r, err)
 		}
-		go func() {
-			time.Sleep(time.Second)
-			_, _ = submit(2*time.Second, 0, "seven") // while this call waits, the capital remembers the move "five"
-		}()
 		_, _ = submit(2*time.Second, 5, "five")
 		r, err = submit(2*time.Second, 0, "five")
-		if r.Number != 5 || !r.MayBeRecorded || !errors.Is(err, ErrUnknown) {
-			t.Errorf("move 5 again, without its number and without a majority: Submit returned %+v, %v, want number 5 and ErrUnknown", r, err)
+		if r.Outcome != Unknown || r.MayBeRecorded || !errors.Is(err, ErrNotRecorded) {
+			t.Errorf("without its number, and after another move, move 5 is a new one: Submit returned %+v, %v, want ErrNotRecorded", r, err)
 		}
 	})
 }

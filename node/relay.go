@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -143,7 +144,7 @@ func (n *Node) call(ctx context.Context, q request) (a reply, tries int, doubt b
 		if a.needsUpgrade() {
 			return a, tries, doubt, ErrMustUpgrade
 		}
-		if err := n.pause(ctx, pause); err != nil {
+		if err := cmp.Or(n.pause(ctx, pause), context.Cause(ctx)); err != nil {
 			return a, tries, doubt, fault.Of(err, errors.New(a.Reason))
 		}
 	}

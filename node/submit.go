@@ -14,9 +14,12 @@ import (
 // in the order of the calls. While earlier moves have no outcome yet, new ones wait. Then several
 // of them can be sent together, as one submission.
 //
+// After Submit has returned, the node does not send the move again. A copy that was sent already can
+// still be committed, unless a later move takes its number first.
+//
 // To retry a move that may be recorded, submit it with the Number of its receipt. The move may have
 // a later Time than before. Without the Number, Submit recognises the move by its content, but only
-// until this capital begins its next submission.
+// until the node turns to another move.
 //
 // Submit fills in the capital and the conference, except in the founding move (VerbCharter). That
 // move has no capital and no number. It is safe to submit it again.
@@ -83,7 +86,7 @@ func (n *Node) Submit(ctx context.Context, move terms.Move) (Receipt, error) {
 }
 
 // Abandon makes the node forget a move that Submit has left with an unknown outcome, as a restart would. Otherwise the
-// node sends that move again before its next one. A copy that was sent already can still be committed.
+// node takes an equal next move for a retry. A copy that was sent already can still be committed.
 //
 // The number is that of the receipt. Abandon does nothing while a call of Submit waits, or if the move was sent
 // together with others.
