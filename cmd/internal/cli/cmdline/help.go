@@ -27,7 +27,6 @@ func Run(ctx context.Context, app *cli.App, args []string) error {
 		_, err := io.WriteString(app.Writer, commandHelp(app.Command(args[0])))
 		return err
 	}
-	warnOfRepeats(app, args)
 	return app.RunContext(ctx, append([]string{"parley"}, args...))
 }
 

@@ -2,7 +2,6 @@ package cmdline
 
 import (
 	"flag"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,27 +12,20 @@ import (
 	"github.com/parley-sim/parley/node/support/advice"
 )
 
-// warnOfRepeats names the values that a move ignores because a flag with a single value was repeated.
-// That is no error, since a script can override a flag in this way. args is a result of [OrderArgs].
-func warnOfRepeats(app *cli.App, args []string) {
-	if len(args) == 0 {
-		return
-	}
-	cmd := app.Command(args[0])
-	if isMove := cmd != nil && flagNamed(cmd, "saying") != nil; !isMove {
-		return
-	}
-	given := flagValues(cmd, args[1:])
+// checkRepeats refuses different values for a flag that keeps only one. args has the flags alone.
+func checkRepeats(cmd *cli.Command, args []string) error {
+	given := flagValues(cmd, args)
 	for _, f := range cmd.Flags {
 		if _, addsUp := f.(*cli.StringSliceFlag); addsUp {
 			continue
 		}
 		for _, name := range f.Names() { // checkAliases refuses a mix of a flag's names
-			if warning := repeatWarning(name, given[name]); warning != "" {
-				fmt.Fprintf(app.ErrWriter, "parley: warning: %s", warning)
+			if values := console.Unique(given[name]); len(values) > 1 {
+				return repeatError(cmd, name, values)
 			}
 		}
 	}
+	return nil
 }
 
 // checkAliases refuses a flag that was given under two names, such as --as and --by. Package cli would too, less clearly.
@@ -57,10 +49,10 @@ func flagNamed(cmd *cli.Command, name string) cli.Flag {
 	return nil
 }
 
-// flagValues returns the values of the flags before "--", by name.
+// flagValues returns the values of the flags, by name.
 func flagValues(cmd *cli.Command, args []string) map[string][]string {
 	given := map[string][]string{}
-	for i := 0; i+1 < len(args) && args[i] != "--"; i++ {
+	for i := 0; i < len(args); i++ {
 		name, value, isJoined := strings.Cut(strings.TrimLeft(args[i], "-"), "=")
 		_, isSwitch := flagNamed(cmd, name).(*cli.BoolFlag)
 		switch {
@@ -76,22 +68,13 @@ func flagValues(cmd *cli.Command, args []string) map[string][]string {
 	return given
 }
 
-// repeatWarning returns "" unless a flag was given different values.
-func repeatWarning(name string, values []string) string {
-	if len(values) < 2 {
-		return ""
-	}
-	last := values[len(values)-1]
-	ignored := console.Those(console.Unique(values), func(value string) bool { return value != last })
-	if len(ignored) == 0 {
-		return ""
-	}
-	warning := fmt.Sprintf("--%s is repeated; ignoring %s, and using only %q",
-		name, console.And(console.NamesOf(ignored, strconv.Quote)), last)
-	if name == "as" || name == "by" {
+func repeatError(cmd *cli.Command, name string, values []string) error {
+	hint := "Use the flag only once."
+	if isMove := flagNamed(cmd, "saying") != nil; isMove && (name == "as" || name == "by") {
 		capitals := strings.FieldsFunc(strings.Join(values, ","), func(r rune) bool { return r == ',' })
 		list := console.QuoteJoined(",", console.Unique(capitals)...)
-		warning += "\nTo act for several capitals, list them: " + advice.Bare("--"+name+" "+list)
+		hint = "To act for several capitals, list them: " + advice.Bare("--"+name+" "+list)
 	}
-	return warning
+	return console.Usagef("%s: --%s is repeated with different values: %s\n%s",
+		cmd.Name, name, console.And(console.NamesOf(values, strconv.Quote)), hint)
 }
