@@ -68,8 +68,8 @@ func (s *server) submit(w http.ResponseWriter, r *request) error {
 	switch answer.Code {
 	case terms.RefusedNumber:
 		return problem(http.StatusConflict, CodeWrongNumber, "the move was definitely not recorded under this number: %s. "+
-			"If you have sent the move only with this number, send it again without a number. "+
-			"If you have also sent it with another number, first check whether the record has the move", answer.Reason)
+			"Read the plan and the record first: with a new number, the move would come after your capital's later moves, "+
+			"so a consent would lift a later veto. If you still want the move and the record lacks it, send it again without a number", answer.Reason)
 	case terms.RefusedNotFounded:
 		return problem(http.StatusConflict, CodeNotFounded, "%s. To create the cluster, start all nodes",
 			answer.Reason).retryIn(time.Second)

@@ -10,10 +10,10 @@ import (
 	"github.com/parley-sim/parley/sim/text"
 )
 
-// VoteGoesOn tells a capital whose move is not recorded that the vote does not wait, and warns if silence
+// VoteGoesOn tells a capital whose move has failed, or has no result yet, that the vote does not wait, and warns if silence
 // can count. v is the plan in a record that can be behind, or nil if none has it. If the vote is over, it returns "".
 func (w Words) VoteGoesOn(v *terms.PlanView, capital string) string {
-	const goesOn = "The vote continues without this move"
+	const goesOn = "The vote does not wait for this move"
 	counts := func(s terms.Stage) bool {
 		return s.Silence == terms.SilenceConsent && slices.Contains(s.Members, capital)
 	}
@@ -34,11 +34,11 @@ func (w Words) VoteGoesOn(v *terms.PlanView, capital string) string {
 	}
 	switch {
 	case v == nil:
-		return "If the vote is open, it continues without this move." + silence
+		return "If the vote is open, it does not wait for this move." + silence
 	case v.Outcome != terms.Open:
 		return ""
 	case slices.Contains(slices.Concat(v.Tally.Consent, v.Tally.Object, v.Tally.Abstain), capital):
-		silence = " " + w.Whose(capital) + " earlier vote still counts."
+		silence = " " + w.Whose(capital) + " earlier vote still counts until another is recorded."
 	case v.Closes == 0:
 	case slices.ContainsFunc(stages, func(s terms.Stage) bool { return s.Name == v.Stage && counts(s) }):
 		silence = " If no vote from " + w.NameAmid(capital) + " has been recorded by then, silence will count as consent."

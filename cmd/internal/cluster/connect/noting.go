@@ -124,6 +124,7 @@ func NoteRefused(ctx context.Context, e *console.Env, s *Session, m terms.Move, 
 type lostMove struct {
 	*terms.Move
 	isOnExtension bool // it was an answer in the vote on extending an agreement
+	isUnknown     bool // a copy was sent, and its number is still free
 }
 
 // lostMoves returns, by plan, the timely answers and offers that a failure has kept from the record, unless a later
@@ -155,7 +156,9 @@ func (s *Session) lostMoves(ctx context.Context, plans []terms.PlanView) map[str
 			lost[n.Move.Plan] = slices.DeleteFunc(lost[n.Move.Plan], isOwnVote)
 		case !isReplaced(n.Move, entries[n.Length:]):
 			wasAdopted := slices.ContainsFunc(entries[:n.Length], func(x terms.Entry) bool { return adopts(&x, n.Move.Plan) })
-			lost[n.Move.Plan] = append(lost[n.Move.Plan], lostMove{n.Move, wasAdopted && mayAnswerExtension(n.Move)})
+			hasNumber := func(x terms.Entry) bool { return x.Move.Capital == n.Move.Capital && x.Move.Number == n.Move.Number }
+			isUnknown := n.Move.Number != 0 && !slices.ContainsFunc(entries, hasNumber)
+			lost[n.Move.Plan] = append(lost[n.Move.Plan], lostMove{n.Move, wasAdopted && mayAnswerExtension(n.Move), isUnknown})
 		}
 	}
 	return lost

@@ -24,6 +24,10 @@ func faultNotes(words wording.Words, v *terms.PlanView, lost []lostMove, network
 	for _, m := range lost {
 		a := told.Answer(m.Capital)
 		switch noun := wording.MoveNoun(m.Move); {
+		case m.isUnknown && m.isOnExtension:
+			add(m.Capital, noun+" on the extension not confirmed")
+		case m.isUnknown && v.Outcome == terms.Open:
+			add(m.Capital, noun+" not confirmed")
 		case m.isOnExtension:
 			add(m.Capital, noun+" on the extension not recorded")
 		case a != nil && a.IsOnlyLate() && a.Refused.Move.Verb == m.Verb: // the table has a note on that retry too

@@ -175,7 +175,7 @@ func (s *Session) VoteNote(ctx context.Context, m *terms.Move) string {
 	case !found:
 		return words.VoteGoesOn(nil, m.Capital)
 	case isOnOpenExtension(&plan, m):
-		return "The vote on extending " + wording.Clean(plan.ID) + " continues without this move."
+		return "The vote on extending " + wording.Clean(plan.ID) + " does not wait for this move."
 	case plan.Outcome != terms.Open:
 		return "The vote on " + wording.Clean(plan.ID) + " has closed. Outcome: " + string(plan.Outcome) + "."
 	case plan.Closes != 0 && plan.Closes <= now:

@@ -140,7 +140,7 @@ func (c *Class) incidentWords(r *room, x *incident) Message {
 // recordedLate reports whether the record has a move whose sender was told that it had failed. The
 // move may have been committed late, or sent again after a repair. The caller holds c.mu.
 func (c *Class) recordedLate(r *room, x *incident) bool {
-	if x.Unsent || x.Down && x.Move.Verb == terms.VerbPropose { // an incident has no draft to compare
+	if x.Unsent || x.Down && x.Move.Verb == terms.VerbPropose { // it never left the phone
 		return false
 	}
 	return slices.ContainsFunc(r.record(), func(e terms.Entry) bool {

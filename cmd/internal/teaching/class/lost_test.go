@@ -217,3 +217,27 @@ func TestNoThatDoesNotBlock(t *testing.T) {
 		})
 	}
 }
+
+func TestAFailedYesIsNotSentBeforeTheNextMove(t *testing.T) {
+	t.Parallel()
+	c, phones := playing(t, "the-storm")
+	c.vote(phones, 1, "no", "reef") // so its node knows the next number
+	c.isolate("cut", "reef")
+	phones["reef"].mustPost(503, "/seat/answer", object{"version": 1, "answer": "yes", "sure": true})
+	c.vote(phones, 1, "no", "cove") // the others have a leader, whose log lacks the yes
+	c.isolate("heal", "reef")
+	c.vote(phones, 1, "no", "reef")
+	c.finish()
+	if _, table := c.debrief(); strings.Contains(table, "reef,consent,") || strings.Contains(table, "recorded later") {
+		t.Errorf("the failed yes is in the record:\n%s", table)
+	}
+}
+
+func TestAFailedProposalIsNotTakenForALaterOne(t *testing.T) {
+	propose := func(term string) *terms.Move {
+		return &terms.Move{Verb: terms.VerbPropose, Number: 3, Draft: &terms.Draft{Terms: []terms.Setting{{Term: term}}}}
+	}
+	if !isSameMove(propose("water"), propose("water")) || isSameMove(propose("water"), propose("power")) {
+		t.Error("proposals with one number must be the same move exactly if they have the same terms")
+	}
+}

@@ -27,7 +27,7 @@ func (c *Class) moveFrom(ctx context.Context, r *room, capital string, origin mo
 		return err
 	}
 	number, err := r.submit(ctx, capital, m, origin.At)
-	if number > x.Move.Number { // the node has first sent an earlier move again, whose fate it did not know
+	if number > x.Move.Number { // a copy of an earlier move has taken the number
 		_ = c.change(func(s *state) error { // the move stands anyway
 			moves := s.seatAt(at).Moves
 			moves[x.Move.Number], moves[number] = earlier, origin
@@ -52,13 +52,22 @@ func isNotRecorded(err error) bool {
 
 // unrecordedMove returns the incident for the next move of a capital, in case it is not recorded.
 func unrecordedMove(r *room, capital, person string, m terms.Move) incident {
-	m.Capital, m.Number, m.Draft = capital, r.table("").State.LastNumber(capital)+1, nil
+	m.Capital, m.Number = capital, r.table("").State.LastNumber(capital)+1
+	if m.Draft != nil { // the terms tell it from a later proposal with the same number
+		m.Draft = &terms.Draft{Terms: m.Draft.Terms}
+	}
 	return incident{Kind: notRecorded, Capitals: []string{capital}, Move: m, Person: person, Down: r.node(capital) == nil}
 }
 
-// isSameMove reports whether two moves have the same capital, number and content, apart from a draft.
+// isSameMove reports whether two moves have the same capital, number and content. Of drafts, it compares only
+// the terms. An incident from an earlier release has no draft.
 func isSameMove(a, b *terms.Move) bool {
 	x, y := *a, *b
+	if x.Draft != nil && y.Draft != nil {
+		if len(x.Draft.Terms) != len(y.Draft.Terms) || len(missingIn(x.Draft.Terms, y.Draft.Terms)) > 0 {
+			return false
+		}
+	}
 	x.Conference, x.Time, x.History, x.Draft = y.Conference, y.Time, y.History, y.Draft
 	return x.Digest() == y.Digest()
 }

@@ -122,15 +122,16 @@ func (c *Class) outageNotice(r *room, capital string) string {
 	return ""
 }
 
+const checkLater = "Check whether it is recorded later, or try again."
+
 // notRecordedError returns the error for a move that a node did not record. A phone still shows the
 // error after the repair, so it speaks of the past.
 func notRecordedError(whose string, why outage) error {
-	const check = "Check whether it is recorded later, or try again."
 	switch why {
 	case nodeDown:
 		return refusef(503, "The move was not recorded because %s node was down. Try again.", whose)
 	case noQuorum:
-		return refusef(503, "%s node could not record the move: it was unable to reach a quorum. %s", whose, check)
+		return refusef(503, "%s node could not confirm the move: it was unable to reach a quorum. %s", whose, checkLater)
 	}
-	return refusef(503, "%s node could not record the move. It may have been unable to reach a quorum. %s", whose, check)
+	return refusef(503, "%s node could not confirm the move. It may have been unable to reach a quorum. %s", whose, checkLater)
 }

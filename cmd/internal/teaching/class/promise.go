@@ -18,11 +18,11 @@ type promise struct {
 }
 
 // promiseEnded is what the phones of a seat say after a failed move has ended its promise.
-const promiseEnded = "A later vote or proposal of yours was not recorded. It has still cancelled your “Accept if”, " +
+const promiseEnded = "A later vote or proposal of yours was not confirmed. It has still cancelled your “Accept if”, " +
 	"so you will not accept automatically. You must vote again."
 
 // promiseWasEnded replaces promiseEnded after the vote.
-const promiseWasEnded = "A later vote or proposal of yours was not recorded. It still cancelled your “Accept if”."
+const promiseWasEnded = "A later vote or proposal of yours was not confirmed. It still cancelled your “Accept if”."
 
 // promiseOf returns the promise of a seat, or nil if the record has none. The caller holds c.mu.
 func (c *Class) promiseOf(r *room, t *recap.Table, capital string) (p *promise) {

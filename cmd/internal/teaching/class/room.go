@@ -232,7 +232,11 @@ func (r *room) submit(ctx context.Context, capital string, m terms.Move, elapsed
 	defer cancel()
 	receipt, err := n.Submit(ctx, m)
 	if err != nil {
-		return receipt.Number, notRecordedError(whose, r.outages()[capital])
+		why := r.outages()[capital]
+		if why == nodeDown && receipt.MayBeRecorded {
+			return receipt.Number, refusef(503, "%s node went down before it could confirm the move. %s", whose, checkLater)
+		}
+		return receipt.Number, notRecordedError(whose, why)
 	}
 	if receipt.Outcome == node.Refused {
 		return receipt.Number, refusef(409, "The rules do not allow this move: %s.", wording.WordsIn(r.public).Refusal(&receipt.Result))

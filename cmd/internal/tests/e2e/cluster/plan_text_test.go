@@ -43,7 +43,7 @@ plans: {truce: {procedure: long}, pause: {procedure: brief}}
 	wantNoNote("plan truce", "Kyiv none silence will count as consent", "Moscow none silence will count as consent")
 
 	m.Want(0, "isolate moscow")
-	m.Want(3, "veto truce --as moscow --wait 300ms", "continues without this move", "count as consent")
+	m.Want(3, "veto truce --as moscow --wait 300ms", "does not wait for this move", "count as consent")
 	m.Want(0, "propose pause --as london")
 	harness.WaitUntil(w.T, "the vote has lapsed", func() bool { return strings.Contains(m.Want(0, "plan pause"), "LAPSED") })
 	wantNote("plan pause", "Moscow none its node is now partitioned")

@@ -163,7 +163,7 @@ func TestALostVetoGetsNoComfortAboutSilence(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := wording.WordsIn(s).VoteGoesOn(nil, "north"); got != "If the vote is open, it continues without this move." {
+	if got := wording.WordsIn(s).VoteGoesOn(nil, "north"); got != "If the vote is open, it does not wait for this move." {
 		t.Errorf("got %q", got)
 	}
 }

@@ -104,7 +104,7 @@ func TestALostVetoOfAnExtensionCanBeRetried(t *testing.T) {
 	m.Want(0, "propose truce --set zone=wide --lasts 10d --as all")
 	m.Want(0, "extend truce --for 90d --as north,south")
 	m.Want(0, "crash isle")
-	m.Want(3, "veto truce --as isle --wait 1s", "The vote on extending truce continues without this move.")
+	m.Want(3, "veto truce --as isle --wait 1s", "The vote on extending truce does not wait for this move.")
 	inOwnProcess(m, 0, "restart", "isle")
 	m.Want(0, "plan truce", "veto on the extension not recorded")
 	pasteAll(t, ".", inOwnProcess(m, 0, "plan", "truce"))
