@@ -3,6 +3,7 @@ package commands
 import (
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -64,8 +65,8 @@ func TestTheFileAndTheCommandsOfTheSheetRun(t *testing.T) {
 		for i, arg := range args {
 			args[i] = strings.ReplaceAll(strings.Trim(arg, `"`), "FILE", file)
 		}
-		if testing.Short() && args[1] == "sweep" {
-			args = append(args, "--runs", "2")
+		if at := slices.Index(args, "--runs"); at >= 0 && testing.Short() {
+			args[at+1] = "2"
 		}
 		var out, errs strings.Builder
 		if status := Run(t.Context(), args, strings.NewReader(""), &out, &errs); status != 0 {

@@ -76,7 +76,7 @@ func OrderArgs(app *cli.App, args []string) ([]string, error) {
 	if set.Lookup("help").Value.String() == "true" {
 		return []string{cmd.Name, "--help"}, nil // with files, cli would not print the help
 	}
-	return slices.Concat(flags, files, onlyFiles), cmp.Or(checkSpareWords(cmd, runs), checkAliases(cmd, set), checkRepeats(cmd, flags[1:]))
+	return slices.Concat(flags, files, onlyFiles), cmp.Or(checkRepeats(cmd, flags[1:]), checkSpareWords(cmd, runs), checkAliases(cmd, set))
 }
 
 const scenariosHint = "\nTo list the built-in scenarios, run \"parley scenarios\"."
