@@ -80,12 +80,18 @@ func (n Names) members(name string) []string {
 			return g.Capitals
 		}
 	}
-	isEveryone := strings.EqualFold(name, model.Everyone) || strings.EqualFold(name, "all")
-	if !isEveryone || n.Charter.Capital(name) != nil {
+	if !n.IsAll(name) {
 		return []string{name}
 	}
 	takesPart := func(id string) bool { return n.Charter.Capital(id).Role != terms.Observer }
 	return console.Those(console.CapitalIDs(n.Charter), takesPart)
+}
+
+// IsAll reports whether a word stands for all capitals. A capital or a group can have taken that name.
+func (n Names) IsAll(word string) bool {
+	isGroup := slices.ContainsFunc(n.Charter.Groups, func(g terms.Group) bool { return g.Name == word })
+	isEveryone := strings.EqualFold(word, model.Everyone) || strings.EqualFold(word, "all")
+	return isEveryone && !isGroup && n.Charter.Capital(word) == nil
 }
 
 // Words lists the ids and the names of capitals, groups, plans, steps and terms.

@@ -24,12 +24,7 @@ func Makers(c *cli.Context) ([]string, error) {
 	if err != nil || as == "" {
 		return nil, err
 	}
-	var configs []*host.Config
-	if who.Data != "" {
-		readable, unreadable, _ := host.ReadableConfigs(who.Data) // FindCapital reports the error
-		configs = withUnreadable(readable, unreadable)
-	}
-	names := namesAt(as, configs)
+	names := namesIn(who.Data, as)
 	ids, err := names.Makers(as)
 	if err != nil {
 		return nil, console.Usagef("%v", err)
@@ -49,6 +44,30 @@ func Makers(c *cli.Context) ([]string, error) {
 		return nil, console.Usagef("--as: all capitals in %q have been expelled", as)
 	}
 	return ids, c.Set("as", strings.Join(ids, ","))
+}
+
+// NamedBesidesAll reports whether --as has the word "all", and returns the capitals that its other words name.
+// Call it before Makers, which rewrites the flag and reports the errors.
+func NamedBesidesAll(c *cli.Context) (ids []string, hasAll bool) {
+	as := console.ValueOf(c, "as")
+	who, err := TargetOrDefault(c)
+	if err != nil {
+		return nil, false
+	}
+	names, words := namesIn(who.Data, as), console.NamesOf(strings.Split(as, ","), strings.TrimSpace)
+	others := slices.DeleteFunc(slices.Clone(words), names.IsAll)
+	ids, _ = names.Makers(strings.Join(others, ","))
+	return ids, len(others) < len(words)
+}
+
+// namesIn is namesAt for a directory, which can be "".
+func namesIn(data, word string) typed.Names {
+	var configs []*host.Config
+	if data != "" {
+		readable, unreadable, _ := host.ReadableConfigs(data) // FindCapital reports the error
+		configs = withUnreadable(readable, unreadable)
+	}
+	return namesAt(word, configs)
 }
 
 // readMembers reads the members in a session of its own. It ignores errors, since the move will report them.

@@ -5,28 +5,11 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/urfave/cli/v2"
-
-	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node"
-	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/wording"
-	"github.com/parley-sim/parley/sim/text"
 )
-
-// tellGuess says on standard error what an extension has gone to, if it has named no length, and there were several.
-func tellGuess(e *console.Env, c *cli.Context, s *connect.Session, m *terms.Move, a *api.MoveAnswer) {
-	if a.Outcome != node.Recorded || !lacksLength(s, m) {
-		return
-	}
-	ctx, cancel := context.WithTimeout(c.Context, connect.DefaultWait)
-	defer cancel()
-	if told := guessedLength(ctx, s, m, a.Sequence); told != "" {
-		e.PrintErr("parley: warning: %s", text.Clean(told))
-	}
-}
 
 // newestRecord returns the record of any node, and what the leader adds to it if one answers soon.
 func newestRecord(ctx context.Context, s *connect.Session) (record []terms.Entry, err error) {

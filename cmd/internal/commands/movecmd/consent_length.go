@@ -9,14 +9,16 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
+	"github.com/parley-sim/parley/node/support/child"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/text"
 )
 
-const lengthHelp = `Without --for, you agree to the most recently requested duration. If several
-durations were requested, Parley lists them on standard error. In a terminal,
-it asks you to confirm first (see "parley help consent").
+const lengthHelp = `Without --for, you agree to the duration that was requested. If the requests
+differ, the move is refused, and Parley lists them. In a terminal, it asks you
+to confirm the latest one instead (see "parley help consent").
 
 `
 
@@ -80,16 +82,25 @@ func confirmLength(ctx context.Context, e *console.Env, c *cli.Context, s *conne
 	return true, nil
 }
 
-// guessedLength tells what the move with a number in the record has agreed to, or returns "" if there was no choice.
-func guessedLength(ctx context.Context, s *connect.Session, m *terms.Move, sequence uint64) string {
-	const advice = "Use --for to make sure that you agree to the duration you expect."
-	record, _ := newestRecord(ctx, s)
-	if uint64(len(record)) < sequence-1 {
-		return "no --for given, and Parley could not determine which duration you agreed to.\n" + advice
+// chooseLength writes the requested length into a move that has none, so that the move cannot agree to a later request.
+// It returns an error if the requests differ.
+func chooseLength(ctx context.Context, c *cli.Context, s *connect.Session, m *terms.Move) error {
+	record, _ := newestRecord(ctx, s) // if no node answers, the move will say so
+	isRetried := func(x terms.Entry) bool { return x.Move.Capital == m.Capital && x.Move.Number == c.Uint64("number") }
+	if at := slices.IndexFunc(record, isRetried); at >= 0 {
+		m.For, m.Until = record[at].Move.For, record[at].Move.Until
+		return nil
 	}
-	requests := lengthsAsked(record[:sequence-1], m)
-	if len(requests) < 2 {
-		return ""
+	requests := lengthsAsked(record, m)
+	if len(requests) == 0 {
+		return nil
 	}
-	return "no --for given, so you agreed to the last of these requests:\n" + requestsText(s, requests) + advice
+	last := requests[len(requests)-1]
+	if len(requests) > 1 {
+		return &console.Failure{Status: sim.StatusFailed, Text: fmt.Sprintf(
+			"extend: nothing was sent for %s, because the requests differ:\n%sAdd --for with the duration that you mean. "+
+				"To agree to the latest request, use --for %s", m.Capital, requestsText(s, requests), child.Quote(lengthOf(last).String()))}
+	}
+	m.For, m.Until = last.For, last.Until
+	return nil
 }

@@ -3,6 +3,7 @@ package movecmd
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -22,6 +23,9 @@ type joint struct {
 	verb    terms.Verb
 	consent *terms.Move // to the text that the first has made; nil before that
 
+	unnamed []string // the capitals for which only "all" stands; on a vote, those who cannot vote are skipped
+	skipped int
+
 	remaining []string    // the capital whose turn it is, and those after it; nil if there is only one
 	confirmed *terms.Move // the move that the user has confirmed for all of them; nil before that
 
@@ -38,12 +42,16 @@ func moveAction(e *console.Env, verb terms.Verb) cli.ActionFunc {
 		makeMove := connect.AsCapital(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			return makeMove(ctx, e, c, s, j)
 		})
+		named, hasAll := connect.NamedBesidesAll(c)
 		makers, err := connect.Makers(c)
 		if err != nil {
 			return err
 		}
 		if len(makers) < 2 {
 			return makeMove(c)
+		}
+		if hasAll {
+			j.unnamed = console.Those(makers, func(id string) bool { return !slices.Contains(named, id) })
 		}
 		return j.inTurn(e, c, makers, makeMove)
 	}
@@ -74,7 +82,37 @@ func (j *joint) inTurn(e *console.Env, c *cli.Context, makers []string, makeMove
 			break
 		}
 	}
+	if j.skipped == len(makers) {
+		return &console.Failure{Status: sim.StatusFailed, Text: "nothing was sent: none of " + console.And(makers) + " can vote on this plan"}
+	}
 	return console.Exit(worst)
+}
+
+// cannotVote reports whether a move is a vote in which its capital has no part. It is asked at the capital's turn,
+// because the votes before it can open another stage.
+func cannotVote(ctx context.Context, s *connect.Session, m *terms.Move) bool {
+	isVote := m.IsAnswer() || m.Verb == terms.VerbLift || m.Verb == terms.VerbExtend && m.Step == ""
+	if !isVote {
+		return false
+	}
+	plan, found := latestPlan(ctx, s, m.Plan)
+	if !found {
+		return false
+	}
+	votersIn := func(t terms.Tally) []string { return slices.Concat(t.Consent, t.Object, t.Abstain, t.Absent) }
+	voters := votersIn(plan.Tally)
+	switch a := plan.Agreement; {
+	case plan.Outcome == terms.Open:
+	case a != nil && a.Extension != nil && m.Verb != terms.VerbConsent:
+		voters = votersIn(a.Extension.Tally)
+	case m.Verb == terms.VerbExtend: // only the first request shows who votes on it
+		return false
+	default: // the voters of every stage can join an agreement
+		for _, stage := range s.Charter.ProcedureOf(&plan).Stages {
+			voters = append(voters, stage.Members...)
+		}
+	}
+	return !slices.Contains(voters, m.Capital)
 }
 
 // adviseAlone says how to repeat the move of one capital, and not those of the others.
@@ -113,6 +151,10 @@ func makeMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 		warnOfLasts(e, s.Charter, move)
 	}
 	move.Capital = s.Config.Capital
+	if slices.Contains(j.unnamed, move.Capital) && cannotVote(ctx, s, move) {
+		j.skipped++
+		return nil
+	}
 	if j.confirmed != nil && j.consent == nil {
 		move.Version, move.For, move.Until = j.confirmed.Version, j.confirmed.For, j.confirmed.Until
 	} else if asksPerson(e, c) {
@@ -130,6 +172,11 @@ func makeMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 	if isShown := j.confirmed != nil || j.consent != nil || console.IsFromPage(); isShown {
 		noteShown(ctx, s, move)
 	}
+	if lacksLength(s, move) {
+		if err := chooseLength(ctx, c, s, move); err != nil {
+			return err
+		}
+	}
 	answer, err := Submit(ctx, e, c, s, move)
 	if err != nil {
 		return err
@@ -140,6 +187,5 @@ func makeMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 		j.session = s
 		j.consent = &terms.Move{Verb: terms.VerbConsent, Plan: move.Plan, Version: version}
 	}
-	defer tellGuess(e, c, s, move, answer) // below the answer
 	return PrintAnswer(e, c, s, move, answer)
 }

@@ -252,7 +252,7 @@ func TestTheFirstScreenOfTheControls(t *testing.T) {
 	veto := &terms.Move{Capital: "south", Verb: terms.VerbVeto, Plan: "truce", Version: 1}
 	lost := Note{After: len(p.live.entries), At: at, Ended: at, Move: veto}
 	p.live.SetTyped(Typed{Notes: func([]terms.Entry) []Note { return []Note{lost} }})
-	p.awaitText(".standing", "South's veto of truce v1 was not recorded.")
+	p.awaitText(".standing", "South's veto of truce v1 is not in the record.")
 	p.awaitText(".standing", "count: fifty (swap v1)")
 	p.awaitText(".clock", "UTC")
 	p.click("Skip to the next deadline")
@@ -299,7 +299,7 @@ func TestARefusedRetryEndsTheNoticeOfALostVote(t *testing.T) {
 	vote := retry.Move
 	lost := Note{After: len(p.live.entries), At: vote.Time, Ended: vote.Time, Move: &vote}
 	p.live.SetTyped(Typed{Notes: func([]terms.Entry) []Note { return []Note{lost} }})
-	p.awaitText(".standing", "South's objection to truce v1 was not recorded.")
+	p.awaitText(".standing", "South's objection to truce v1 is not in the record.")
 	retry.Move.Version++
 	retry.Result.Refused, retry.Result.Code, retry.Result.Events = true, terms.RefusedVersion, nil
 	p.vote()

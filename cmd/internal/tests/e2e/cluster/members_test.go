@@ -39,7 +39,8 @@ func TestAdmitWarnsOfIgnoredFlags(t *testing.T) {
 		return m.Do(status, append([]string{"admit", "oslo", "--as", "kyiv", "--role", "observer"}, flags...)...).Stderr
 	}
 	taken := m.Config("london").API.Address()
-	harness.WantText(t, admit(0, "--new-folder", folder, "--weight", "size=1", "--weight", "size=2"), "ignoring 2")
+	harness.WantText(t, admit(2, "--new-folder", folder, "--weight", "size=1", "--weight", "size=2"), "both 1 and 2")
+	admit(0, "--new-folder", folder, "--weight", "size=1")
 	harness.WantText(t, admit(0, "--new-folder", folder, "--raft", taken), "--raft has no effect")
 	harness.WantText(t, admit(0, "--new-folder", folder, "--ca", "other"), "--ca has no effect")
 	harness.WantText(t, admit(2, "--key", "missing.pem", "--interface", taken), "--interface has no effect")

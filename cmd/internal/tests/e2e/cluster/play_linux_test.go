@@ -57,8 +57,9 @@ func TestThePromptDropsNoFlagSilently(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	typistIn(t, dir)(0, "new talks.yaml")
-	out := playPiped(t, dir, 0, "talks.yaml", "say hello --as north --as south", "propose aid --set a=1,b=2 --as south --wait 1s", "quit")
-	harness.WantText(t, out, "--as north,south", `the single term "a"`, "--wait has no effect", "South proposes aid")
+	out := playPiped(t, dir, 0, "talks.yaml", "propose aid --set a=1,b=2 --as south --wait 1s", "quit")
+	harness.WantText(t, out, `the single term "a"`, "--wait has no effect", "South proposes aid")
+	harness.WantText(t, playPiped(t, dir, 2, "talks.yaml", "say hello --as north --as south"), "--as north,south")
 }
 
 func TestADisturbedPlayIsKept(t *testing.T) {

@@ -56,7 +56,8 @@ func TestAGuessIsTold(t *testing.T) {
 		quiet(extend + " --for 30d --as north")
 		quiet(extend + " --as south")
 		quiet(extend + " --for 1d --as north")
-		harness.WantText(t, warned(m, extend+" --as south"), "30 days", "1 day", "--for")
+		m.Want(1, extend+" --as south", "nothing was sent", "30 days", "1 day", "--for 1d")
+		quiet(extend + " --for 1d --as south")
 		quiet(extend + " --for 1d --as isle")
 	}
 }
@@ -81,4 +82,25 @@ func TestExpelSaysThatANodeReadsOn(t *testing.T) {
 	m.Want(0, "expel isle --as north")
 	m.Want(0, "crash north")
 	m.Want(0, "expel isle --as south", "isle's node will keep receiving new moves", "unreachable: north")
+}
+
+func TestAllMeansThoseWhoCanVote(t *testing.T) {
+	t.Parallel()
+	m := upOfText(t, `format: 2
+capitals: [north, south, isle, cape]
+procedure: {stages: [{name: first, members: [north], rule: unanimous}, {name: second, members: [south, cape], rule: unanimous}]}
+`)
+	m.Want(0, "propose truce --set buffer=5 --lasts 9d --no-consent --as north")
+	m.Want(1, "abstain truce --as all,isle", "does not vote")
+	if out := m.Want(0, "consent truce --as all", "ADOPTED"); strings.Contains(out, "Isle") {
+		t.Errorf("a vote was sent for a capital that has none: %s", out)
+	}
+	m.Want(0, "propose aid --set convoys=5 --as all", "ADOPTED")
+
+	// A retry keeps its length, whatever was requested since.
+	m.Want(0, "extend truce --for 10d --as north")
+	m.Want(0, "extend truce --as south --number 3")
+	m.Want(0, "extend truce --for 900d --as cape")
+	m.Want(0, "extend truce --as south --number 3", "already been recorded")
+	m.Want(1, "extend truce --as south --number 4", "10 days", "900 days")
 }

@@ -7784,7 +7784,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     const lost = lostVotes(run).map(({ lane, verb, plan, version }) => {
       const title = run.plans.get(plan)?.at(Infinity).title ?? plan;
       const subject = version ? `${title} v${version}` : title;
-      return h("p.lost", {}, `${run.name(lane)}'s ${VOTES[verb]} ${subject} was not recorded.`);
+      return h("p.lost", {}, `${run.name(lane)}'s ${VOTES[verb]} ${subject} is not in the record.`);
     });
     const terms = rows.map(({ term, value, agreement, notBound }) => {
       const source = notBound ? `${agreement}; does not bind ${notBound}` : agreement;
