@@ -17,7 +17,7 @@ var (
 	linkedFile = regexp.MustCompile(`\]\(([\w./]+\.go)\)`)
 )
 
-// documentedGo returns the Go that the user docs of a version show or link, with each file in a package of its own.
+// documentedGo returns the Go that the user docs of a version show or link, as the files of a module.
 func documentedGo(t *testing.T, source fs.FS) fstest.MapFS {
 	t.Helper()
 	read := func(name string) []byte {
@@ -33,7 +33,7 @@ func documentedGo(t *testing.T, source fs.FS) fstest.MapFS {
 	}
 	for _, link := range linkedFile.FindAllSubmatch(page, -1) {
 		name := path.Join("docs/engineers", string(link[1]))
-		files[path.Join(strings.TrimSuffix(name, "_test.go"), path.Base(name))] = &fstest.MapFile{Data: read(name)}
+		files[name] = &fstest.MapFile{Data: read(name)}
 	}
 	return files
 }
