@@ -31,7 +31,8 @@ func (c *Client) NextNumber(ctx context.Context) (uint64, error) {
 
 // SubmitUntilKnown submits a move again and again until it is recorded or refused. It stops earlier
 // if ctx ends, or after an error that another try cannot change. A move without a Number first gets
-// one, so that it cannot be recorded twice. The errors are those of NextNumber and Submit.
+// one, so that it cannot be recorded twice. The errors are those of NextNumber and Submit. If another move
+// takes the number of a yes whose outcome was unknown, the error wraps node.ErrWrongNumber.
 //
 // A consent without a Version first gets the one that its capital has seen. So it is refused if the
 // text is amended while it waits. If the outcome is unknown, the answer has that version.
@@ -87,6 +88,8 @@ func (c *Client) SubmitGivenAt(ctx context.Context, move terms.Move, began time.
 				explainVersion(&answer.Result)
 			}
 			return answer, nil
+		case errors.Is(err, node.ErrWrongNumber) && tried && isYes(&move): // a later veto may have the number, and a new one would lift it
+			return answer, err
 		case errors.Is(err, node.ErrWrongNumber): // the move cannot be recorded with this number, so it needs a new number
 			assign, tried, tries = true, false, 1 // the shortest pause: other clients of this capital compete for the numbers
 		case !canRetry(err), answer.Code == terms.RefusedNotAllowed: // an expelled capital never learns the outcome

@@ -303,3 +303,23 @@ func TestAClientRetriesWithTheNumberThatItsMoveGot(t *testing.T) {
 		t.Errorf("got %+v, %v, after the numbers %v", a, err, sent)
 	}
 }
+
+func TestAClientDoesNotRenumberAYesPastALaterMove(t *testing.T) {
+	for verb, wantsNewNumber := range map[terms.Verb]bool{terms.VerbConsent: false, terms.VerbVeto: true} {
+		f := newFake(t, "kyiv")
+		isFirst := true
+		f.submit = func(m terms.Move) (node.Receipt, error, bool) {
+			if !isFirst {
+				return node.Receipt{}, nil, false
+			}
+			isFirst = false
+			f.say("a later move")
+			return node.Receipt{Outcome: node.Unknown, MayBeRecorded: true, Number: m.Number}, node.ErrUnknown, true
+		}
+		client, _ := serve(t, f, Options{})
+		a, err := client.SubmitUntilKnown(within(t, testTime), terms.Move{Verb: verb, Plan: "truce", Version: 1})
+		if (a.Number == 2) != wantsNewNumber || isCode(err, CodeWrongNumber) == wantsNewNumber {
+			t.Errorf("%s: got %+v, %v; want a new number: %v", verb, a, err, wantsNewNumber)
+		}
+	}
+}
