@@ -99,6 +99,8 @@ func (x *guesser) wantRoles(columns []*Column) {
 				"%s, such as: C=notes.", grid.Quoted(choice), strings.Trim(fmt.Sprint(Roles), "[]")))
 		case c == nil:
 			x.unmatched = append(x.unmatched, choice)
+		case x.wanted[c] != "" && x.wanted[c] != role:
+			x.mistakes = append(x.mistakes, fmt.Sprintf("Column %s is given two roles, %s and %s. Choose one.", c.Name, x.wanted[c], role))
 		default:
 			x.wanted[c] = role
 		}

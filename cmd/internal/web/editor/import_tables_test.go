@@ -59,6 +59,10 @@ func TestTablesAsPeopleKeepThem(t *testing.T) {
 		wantParts(t, "the cure", importAll(t, "s.csv", c[0]+unclear, editor.ImportOptions{Layout: c[1]}), c[2])
 	}
 	wantParts(t, "a row's role", importAll(t, "s.csv", "Party"+unclear, editor.ImportOptions{Roles: []string{"Fen=notes", "C=notes"}}), "members: [eld]", "!borvia")
+	twice := editor.ImportOptions{Roles: []string{"C=party", "C=notes"}}
+	if _, err := editor.ImportFile(t.Context(), "s.csv", []byte("Issue"+unclear), twice); err == nil || !strings.Contains(err.Error(), "two roles") {
+		t.Errorf("two roles for one column: got the error %v", err)
+	}
 }
 
 func TestTablesInTheSecondRound(t *testing.T) {
