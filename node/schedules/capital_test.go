@@ -31,6 +31,8 @@ type capital struct {
 	clockError atomic.Int64 // how many nanoseconds its clock is ahead
 	lostDisk   atomic.Bool  // the next start is on an empty disk, whichever step causes it
 
+	beforeWrite atomic.Pointer[func(storage.Stores)] // if set, it gets the disk's content before each write to the data file
+
 	starting chan struct{} // has an element while the method start runs; virtual time continues while another call waits
 
 	// mu protects the fields below. Virtual time stops while somebody waits for mu, so never sleep
@@ -48,13 +50,14 @@ func newCapital(w *world, id string) *capital {
 	seed := sha256.Sum256([]byte(id))
 	c := &capital{id: id, key: ed25519.NewKeyFromSeed(seed[:]), world: w, starting: make(chan struct{}, 1), stopped: make(chan struct{})}
 	close(c.stopped)
-	c.setDisk(storage.Memory())
+	c.setDisk(emptyStores())
 	return c
 }
 
 // setDisk gives a stopped machine a new disk with the given content.
 func (c *capital) setDisk(content storage.Stores) {
 	d := newDisk(content, 200*time.Microsecond, c.crash)
+	d.beforeWrite = &c.beforeWrite
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.disk = d
@@ -112,7 +115,7 @@ func (c *capital) start() error {
 	_, old := c.current()
 	content := old.Stores
 	if c.lostDisk.Swap(false) {
-		content = storage.Memory()
+		content = emptyStores()
 	}
 	c.setDisk(content)
 	cfg, err := c.config()
@@ -147,7 +150,8 @@ func (c *capital) runBackground(n *node.Node) {
 		timer := time.NewTimer(3*time.Second + timerOffset)
 		select {
 		case <-n.Forked():
-			c.restartOn(storage.Memory())
+			c.world.ledger.addSetAside(n.Record())
+			c.restartOn(emptyStores())
 		case <-timer.C:
 			n.CheckExpelled(ctx)
 		case <-ctx.Done():

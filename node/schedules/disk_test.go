@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -38,6 +39,8 @@ type disk struct {
 	stalled chan struct{} // closed when writes continue; nil if they are not stalled
 	crashAt step          // a crash before or after the next write of the kind crashAt.write
 	crash   func()        // crashes the capital
+
+	beforeWrite *atomic.Pointer[func(storage.Stores)] // see capital.beforeWrite
 }
 
 func newDisk(content storage.Stores, base time.Duration, crash func()) *disk {
@@ -47,7 +50,7 @@ func newDisk(content storage.Stores, base time.Duration, crash func()) *disk {
 // stores returns the stores for the capital's node. Their writes use disk.write.
 func (d *disk) stores() (storage.Stores, error) {
 	log, err := raft.NewLogCache(512, &diskLog{d.Log, d}) // as package disk does
-	return storage.Stores{Log: log, Stable: &diskStable{d.Stable, d}, Snapshots: &diskSnapshots{d.Snapshots, d}}, err
+	return storage.Stores{Log: log, Stable: &diskStable{d.Stable, d}, Snapshots: &diskSnapshots{d.Snapshots, d}, Committed: d.Committed}, err
 }
 
 // servers returns the latest configuration on the disk: for each member of Raft, whether it votes.
@@ -119,6 +122,9 @@ func (d *disk) write(kind string, store func() error) error {
 	if d.hasCrashed() {
 		return storage.ErrCrashed
 	}
+	if observe := d.beforeWrite.Load(); observe != nil && kind != writeSnapshot {
+		(*observe)(d.Stores)
+	}
 	err := store()
 	if when == "after" {
 		d.crash()
@@ -185,7 +191,8 @@ func (s *diskSink) Close() error { return s.disk.write(writeSnapshot, s.Snapshot
 // copyStores copies the content of a disk. It leaves out old snapshots, and values that only a
 // restored capital has.
 func copyStores(from storage.Stores) (storage.Stores, error) {
-	to := storage.Memory()
+	to := emptyStores()
+	to.Committed.Raise(from.Committed.Position())
 	first, _ := from.Log.FirstIndex()
 	last, _ := from.Log.LastIndex()
 	for i := first; i <= last && i > 0; i++ {
@@ -201,7 +208,7 @@ func copyStores(from storage.Stores) (storage.Stores, error) {
 			_ = to.Stable.SetUint64([]byte(key), n) // memory accepts every write
 		}
 	}
-	for _, key := range []string{"LastVoteCand", "parley/history"} {
+	for _, key := range []string{"LastVoteCand", "parley/history", storage.ForgottenKey} {
 		if v, err := from.Stable.Get([]byte(key)); err == nil {
 			_ = to.Stable.Set([]byte(key), v)
 		}

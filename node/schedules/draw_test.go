@@ -8,23 +8,21 @@ import (
 	"time"
 )
 
-// scriptOnly lists the faults that only scripts have. A capital that restarts with an old copy of
-// its disk learns this only from a capital that knows of the newer data. In a random schedule, such
-// a capital may be down. Then moves can be lost, and package node cannot prevent this.
-var scriptOnly = []string{"roll-back"}
-
 // A random schedule has at most maxRemoved steps that remove a capital.
 const maxRemoved = 2
 
 // faultChoices lists the faults from which randomStep picks, frequent faults several times.
-// randomStep skips those that only scripts may have: see scriptOnly.
+// A "roll-back" can lose moves, so only forgetSchedule has it.
 var faultChoices = []string{"crash", "crash", "crash", "crash", "cut", "cut", "isolate", "isolate", "mute", "deafen", "slow", "slow",
-	"slow-disk", "stall-disk", "transfer", "transfer", "snapshot", "snapshot", "wipe", "roll-back", "remove"}
+	"slow-disk", "stall-disk", "transfer", "transfer", "snapshot", "snapshot", "wipe", "old-copy", "bad-header", "remove"}
 
 const ms = time.Millisecond
 
 // randomSchedule returns a random schedule. The same seed always gives the same schedule.
 func randomSchedule(seed int64) schedule {
+	if seed%7 == 1 {
+		return forgetSchedule(seed)
+	}
 	if seed%5 == 0 {
 		return stalledSchedule(seed)
 	}
@@ -115,7 +113,7 @@ func membersSchedule(seed int64) schedule {
 func faultNear(r *rand.Rand, at time.Duration, capitals int) step {
 	s := randomStep(r, capitals)
 	if s.fault == "remove" || r.Intn(3) > 0 {
-		s = step{fault: pick(r, "crash", "wipe", "wipe", "isolate"), capital: s.capital, duration: 50*ms + randomTime(r, 8000*ms)}
+		s = step{fault: pick(r, "crash", "wipe", "wipe", "isolate", "old-copy", "bad-header"), capital: s.capital, duration: 50*ms + randomTime(r, 8000*ms)}
 	}
 	s.at = at - 1500*ms + randomTime(r, 3000*ms)
 	return s
@@ -140,9 +138,6 @@ func randomLasting(r *rand.Rand, capitals, batch int) (steps []step) {
 
 func randomStep(r *rand.Rand, capitals int) step {
 	s := step{fault: pick(r, faultChoices...), at: randomTime(r, 8000*ms), capital: randomCapital(r, capitals)}
-	for slices.Contains(scriptOnly, s.fault) {
-		s.fault = pick(r, faultChoices...)
-	}
 	if s.fault == "transfer" || s.fault == "snapshot" {
 		return s
 	}

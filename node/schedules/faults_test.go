@@ -67,13 +67,10 @@ func (w *world) begin(s step) (end func()) {
 		c.crash()
 		c.lostDisk.Store(true)
 		return func() { w.start(c) }
-	case "roll-back":
-		old, err := copyStores(d.Stores)
-		if err != nil {
-			w.ledger.fail("no copy: cannot copy the disk of %s: %v", c.id, err)
-			break
-		}
-		return func() { c.restartOn(old) }
+	case "roll-back", "old-copy", "bad-header":
+		return w.forget(c, s.fault)
+	case "copy-all":
+		return w.copyAll
 	case "cut", "slow":
 		return w.breakLinks(s, [][2]string{{c.id, w.find(s.to).id}})
 	case "isolate", "mute", "deafen", "stall-commits":

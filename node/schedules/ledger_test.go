@@ -15,6 +15,9 @@ type ledger struct {
 	acknowledged []string // texts of the moves that were reported as recorded
 	applied      []applied
 	failures     []string
+
+	mayLose  bool          // a disk was set back without a sign, so a move may be lost if that is reported
+	setAside []terms.Entry // the moves of the records that nodes have set aside
 }
 
 // applied is a move that a capital has applied. node.Config.OnApply reports such moves.
@@ -35,6 +38,12 @@ func (l *ledger) addApplied(capital string, e *terms.Entry) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.applied = append(l.applied, applied{capital, e.Index, e.Move.Text, e.Result.Sequence > 0 && !e.Result.Repeat})
+}
+
+func (l *ledger) addSetAside(record []terms.Entry) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.setAside = append(l.setAside, record...)
 }
 
 func (l *ledger) fail(format string, args ...any) {
@@ -59,9 +68,13 @@ func (l *ledger) check(records map[string][]terms.Entry) []string {
 		}
 	}
 	record := records[longest]
-	failures = append(failures, lost(record, l.acknowledged)...)
+	if l.mayLose && len(l.setAside) > 0 {
+		failures = append(failures, lost(slices.Concat(record, l.setAside), l.acknowledged)...)
+	} else {
+		failures = append(failures, lost(record, l.acknowledged)...)
+		failures = append(failures, notAgreed(record, l.applied)...)
+	}
 	failures = append(failures, doubled(record)...)
-	failures = append(failures, notAgreed(record, l.applied)...)
 	for _, id := range capitalIDs {
 		for i, e := range records[id] {
 			if e.Index != record[i].Index || e.Move.Digest() != record[i].Move.Digest() {

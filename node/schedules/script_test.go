@@ -18,6 +18,7 @@ type schedule struct {
 	every     time.Duration // average pause of a capital before it submits moves again
 	bare      bool          // node.Config.BareLog: no protection of Raft's log
 	talks     bool          // the capitals have clocks, use their interfaces, and negotiate: see talks
+	mayLose   bool          // a move may be lost, if a node sets a record aside that has it
 	steps     []step
 }
 
@@ -43,7 +44,10 @@ type step struct {
 var faultKinds = map[string]string{
 	"crash":         "the capital stops at once, or before or after a write; at the end of the step it restarts",
 	"wipe":          "the capital stops, and restarts with an empty disk; skipped if a majority could lose its disks",
-	"roll-back":     "the disk is copied; at the end of the step, the capital restarts with this old copy",
+	"roll-back":     "the disk is copied; at the end of the step, the capital restarts with this old copy, and no sign of that",
+	"old-copy":      "like roll-back, but the disk shows that it is a copy; can be skipped like wipe",
+	"bad-header":    "at the end of the step, the capital restarts without its last write, and with a sign of that; can be skipped like wipe",
+	"copy-all":      "at the end of the step, all capitals restart on copies of their disks",
 	"cut":           "a link loses all messages, in one direction",
 	"slow":          "a link delays all messages, in one direction",
 	"isolate":       "all links from and to the capital are cut",
@@ -82,6 +86,7 @@ func (s schedule) String() string {
 	set("every", s.every, defaults.every)
 	set("bare-log", s.bare, defaults.bare)
 	set("talks", s.talks, defaults.talks)
+	set("may-lose", s.mayLose, defaults.mayLose)
 	for _, step := range s.steps {
 		fmt.Fprintln(&b, step)
 	}
@@ -172,10 +177,12 @@ func (s *schedule) parseLine(words []string) (err error) {
 		s.every, err = time.ParseDuration(value)
 	case "bare-log":
 		s.bare, err = strconv.ParseBool(value)
+	case "may-lose":
+		s.mayLose, err = strconv.ParseBool(value)
 	case "talks":
 		s.talks, err = strconv.ParseBool(value)
 	default:
-		err = fmt.Errorf("there is no setting %q: use seed, capitals, newcomers, trailing, batch, every, bare-log or talks", words[0])
+		err = fmt.Errorf("there is no setting %q: use seed, capitals, newcomers, trailing, batch, every, bare-log, talks or may-lose", words[0])
 	}
 	return err
 }

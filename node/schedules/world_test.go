@@ -73,6 +73,7 @@ func (w *world) play() []string {
 		over := make(chan struct{})
 		defer close(over)
 		go countSeconds(options.Alive, over)
+		w.ledger.mayLose = s.mayLose
 		w.verified = map[string]bool{}
 		w.net = network.New(network.Config{Seed: s.seed, RPCTimeout: time.Second})
 		for _, id := range capitalIDs[:s.capitals] {
@@ -171,6 +172,7 @@ func (w *world) run() {
 	stopStatements()
 	busy.Wait()
 	talking.Wait()
+	w.awaitReports()
 	w.checkProgress(w.awaitMembers())
 }
 

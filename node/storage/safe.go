@@ -31,10 +31,11 @@ type SafeStores struct {
 	// KeepSnapshotEntry makes DeleteRange keep this entry: see AlignLog.
 	KeepSnapshotEntry bool
 
-	log     *zap.Logger             // for log messages
-	applied func() uint64           // returns the index of the last applied log entry; nil if ProtectApplied was not called
-	saved   atomic.Uint64           // the index that SaveApplied has stored last, perhaps before a restart; 0 if there is none
-	failure atomic.Pointer[Failure] // see LastFailure
+	committed CommitNote              // can be nil
+	log       *zap.Logger             // for log messages
+	applied   func() uint64           // returns the index of the last applied log entry; nil if ProtectApplied was not called
+	saved     atomic.Uint64           // the index that SaveApplied has stored last, perhaps before a restart; 0 if there is none
+	failure   atomic.Pointer[Failure] // see LastFailure
 
 	mu      sync.Mutex     // protects crashed
 	crashed bool           // true after Crash: nothing is written any more
@@ -47,11 +48,13 @@ type SafeStores struct {
 
 // NewSafeStores returns SafeStores that keep their data in the given stores.
 func NewSafeStores(inner Stores, log *zap.Logger) *SafeStores {
-	return &SafeStores{LogStore: inner.Log, StableStore: inner.Stable, SnapshotStore: inner.Snapshots, log: log}
+	return &SafeStores{LogStore: inner.Log, StableStore: inner.Stable, SnapshotStore: inner.Snapshots, committed: inner.Committed, log: log}
 }
 
 // Stores returns these protected stores as a value of the type Stores.
-func (s *SafeStores) Stores() Stores { return Stores{Log: s, Stable: s, Snapshots: s} }
+func (s *SafeStores) Stores() Stores {
+	return Stores{Log: s, Stable: s, Snapshots: s, Committed: s.committed}
+}
 
 // Crash simulates a crash: it refuses all new writes, and waits for those in progress. Reads still
 // work, because Raft panics if a read fails.
@@ -151,10 +154,10 @@ func (s *SafeStores) StoreLogs(entries []*raft.Log) error {
 }
 
 // ProtectApplied makes DeleteRange refuse to delete applied moves that no snapshot has. The
-// function applied returns the last applied log index. The result saved is the index that
-// SaveApplied had stored before this capital was started, or 0.
+// function applied returns the last applied log index. The result saved is that of
+// [Stores.LastApplied].
 func (s *SafeStores) ProtectApplied(applied func() uint64) (saved uint64, err error) {
-	saved, err = s.Stores().number(appliedKey)
+	saved, err = s.Stores().LastApplied()
 	s.saved.Store(saved)
 	s.applied = applied
 	return saved, err
