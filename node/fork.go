@@ -14,6 +14,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/parley-sim/parley/node/internal/fault"
+	"github.com/parley-sim/parley/node/terms"
 )
 
 // ErrForked: this capital's record has forked, which means that it has other moves than the records
@@ -115,7 +116,11 @@ func (n *Node) findFork(ctx context.Context, voters []string, moves uint64, answ
 		return false
 	}
 	if len(differ) == 0 {
-		n.setDifference("")
+		if without := n.lostBy(ctx, record[:moves], answers, majority); without != nil {
+			n.stopForked("its record has moves that were lost on " + strings.Join(without, " and "))
+		} else {
+			n.setDifference("")
+		}
 		return false
 	}
 	// The record of a majority is right. So look for a majority whose first entries are equal.
@@ -158,6 +163,34 @@ func (n *Node) findFork(ctx context.Context, voters []string, moves uint64, answ
 		"Start the nodes that are down. If that does not help, stop all nodes, choose the correct record, "+
 		`and restore every node from the data directory with that record; see "parley restore --help"`, strings.Join(differ, " and ")))
 	return true
+}
+
+// lostBy returns a majority with the leader whose records end before this one does, if they do not merely lag.
+// Without this, the loss of the last moves would show only when other moves take their places.
+func (n *Node) lostBy(ctx context.Context, record []terms.Entry, answers map[string]reply, majority int) []string {
+	var shorter []string
+	for id, a := range answers {
+		if a.Number < uint64(len(record)) {
+			shorter = append(shorter, id)
+		}
+	}
+	leader := n.Leader()
+	if len(shorter) < majority || !slices.Contains(shorter, leader) {
+		return nil
+	}
+	for _, e := range slices.Backward(record[answers[leader].Number:]) {
+		if e.Move.Verb.HasNoCapital() {
+			continue
+		}
+		// The leader gives this number only after it has applied all that is committed.
+		a := n.askAll(ctx, []string{leader}, request{Kind: kindNumber, Capital: e.Move.Capital}, compareTimeout)[0]
+		if a.Fate != answered || a.Number >= e.Move.Number {
+			return nil
+		}
+		slices.Sort(shorter)
+		return shorter
+	}
+	return nil
 }
 
 // ofReaders returns the answers of those capitals whose programs can read this capital's record.

@@ -45,6 +45,10 @@ const (
 	kindVote   = "vote"   // the sender has the record now: let it vote in Raft
 )
 
+// wantsLog asks for the end of the log even if the receiver has not checked its own data yet. Releases up to 0.20.0
+// ignore it, and report their log after that check.
+const wantsLog = 1
+
 // kinds lists all kinds of request.
 var kinds = []string{kindSubmit, kindRead, kindNumber, kindStanding, kindCompare, kindRecall, kindFound, kindLost, kindVote}
 
@@ -68,7 +72,7 @@ type request struct {
 	Via     []string      // ids of the capital that asks, and then of those that have passed the request on; none of them gets the request again
 	Move    []byte        // submit: the submission, encoded as in the log
 	Capital string        // number: id of the capital whose last move is asked for
-	Entries uint64        // compare: how many entries of the record to hash
+	Entries uint64        // compare: how many entries of the record to hash; recall: wantsLog or 0
 	History string        // found: the id of the new history (see history.go)
 }
 
@@ -100,7 +104,8 @@ type reply struct {
 	Restored   string   // recall: hash of the state that was restored from a backup; "" if there was no restore
 
 	// compare: the hash of the first entries of the record. The field Number says how many entries.
-	// recall: an encoded voterView, if this capital takes part in elections. Releases up to 0.16.0 send none, and ignore it.
+	// recall: an encoded voterView, if this capital has checked its data and takes part in elections, or after wantsLog.
+	// Releases up to 0.16.0 send none, and ignore it.
 	Hash []byte
 	// In nanoseconds since 1970; 0 if the capital does not know it.
 	// compare: the time of day.

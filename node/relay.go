@@ -134,6 +134,7 @@ func (n *Node) call(ctx context.Context, q request) (a reply, tries int, doubt b
 		switch a.Fate {
 		case answered:
 			n.clock.follow(&a, jumps)
+			n.noteAcknowledged(&q, &a)
 			if len(a.Via) == 0 {
 				a.Via = []string{n.cfg.ID}
 			}
@@ -201,7 +202,7 @@ func (n *Node) answer(ctx context.Context, from string, body []byte) reply {
 		a.Leader = n.Leader()
 		return a
 	case kindRecall:
-		return n.recallReply(from)
+		return n.recallReply(from, q.Entries == wantsLog)
 	case kindFound:
 		if err := n.enterHistory(q.History); err != nil {
 			return failed(notStored, err)

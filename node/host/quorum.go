@@ -12,10 +12,11 @@ type Hindrance string
 
 // The hindrances of a running node.
 const (
-	LacksRecord  Hindrance = "has no complete record"
-	NeedsUpgrade Hindrance = "must be upgraded to receive the log"
-	HasForked    Hindrance = "has a different record"
-	CannotStore  Hindrance = "cannot write to its disk"
+	LacksRecord      Hindrance = "has no complete record"
+	NeedsUpgrade     Hindrance = "must be upgraded to receive the log"
+	HasForked        Hindrance = "has a different record"
+	CannotStore      Hindrance = "cannot write to its disk"
+	MayHaveForgotten Hindrance = "may have forgotten a write"
 )
 
 // Hindrance returns what keeps a running node from voting or storing, whatever its links are, or "".
@@ -32,9 +33,13 @@ func (n *Network) Hindrance(id string) Hindrance {
 		return CannotStore
 	case n.lacksRecord(id):
 		return LacksRecord
+	case n.Leader == "" && slices.ContainsFunc(x.waitsFor, n.reportsNoLog):
+		return MayHaveForgotten
 	}
 	return ""
 }
+
+func (n *Network) reportsNoLog(id string) bool { return !n.runs(id) || n.lacksRecord(id) }
 
 // isLeftBehind reports whether the record has entries that a node cannot read. The leader does not send
 // them, so the node itself does not know.

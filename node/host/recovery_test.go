@@ -150,7 +150,7 @@ func TestDataStaysOnItsDisk(t *testing.T) {
 				name, _, _ := strings.Cut(f.Name(), "-")
 				names = append(names, name)
 			}
-			if want := []string{"forked", "lost+found", "owner.json", "raft.db", "replaced", "snapshots"}; !slices.Equal(names, want) {
+			if want := []string{"committed", "forked", "lost+found", "owner.json", "raft.db", "replaced", "snapshots"}; !slices.Equal(names, want) {
 				t.Errorf("the data folder has %q, want %q", names, want)
 			}
 		})

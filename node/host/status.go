@@ -131,6 +131,7 @@ type Machine struct {
 	address  string   // host:port at which the client has asked it
 	unsaved  string   // see api.Status.Unsaved
 	lost     bool     // see node.Stats.Lost
+	waitsFor []string // see node.Stats.WaitsFor
 	lastTerm uint64   // Raft term of the entry at LastIndex; 0 unless findBlockedElection has read it
 	lastMove uint64   // log index of the last move in the state that has StateHash
 	voters   []string // ids of the capitals that vote in Raft, as far as this capital knows
@@ -380,7 +381,7 @@ func (c *Client) askMachine(ctx context.Context, p Peer) Machine {
 		x.Certificate = identity.ExpiryNotice(x.ID, a.CertificateUntil.Time(), time.Now())
 	}
 	x.lost, x.lastMove, x.leads = a.Lost, a.LastMoveIndex, x.State == leader
-	x.LastIndex, x.CommitIndex = a.LastIndex, a.CommitIndex
+	x.LastIndex, x.CommitIndex, x.waitsFor = a.LastIndex, a.CommitIndex, a.WaitsFor
 	x.StorageError, x.StorageErrorAt = a.StorageError, a.StorageErrorAt
 	x.edition, x.programFormat, x.notUpgraded = a.Edition, a.ProgramFormat, a.NotUpgraded
 	x.vouching = vouching{a.RecordFormat, a.CommonFormat, a.NoVouching, a.Vouched}

@@ -169,7 +169,7 @@ const staleConfiguration = "stale configuration: each possible leader needs a no
 func (w *world) hasStaleConfiguration() (found bool) {
 	able := map[string]node.Stats{}
 	for _, c := range w.capitals {
-		if n, _ := c.current(); n != nil && !n.Stats().Lost {
+		if n, _ := c.current(); n != nil && !n.Stats().Lost && n.Stats().WaitsFor == nil {
 			able[c.id] = n.Stats()
 		}
 	}

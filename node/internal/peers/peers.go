@@ -3,6 +3,7 @@
 package peers
 
 import (
+	"context"
 	"io"
 	"sync"
 	"time"
@@ -28,6 +29,8 @@ type Peers struct {
 	transport Transport
 	allows    func(message any) error // returns an error if this capital may neither send nor answer the message now
 
+	own chan raft.RPC // messages that this capital sends to its own Raft: see RaiseTerm
+
 	mu    sync.Mutex             // protects known
 	known map[raft.ServerID]peer // by capital: what its answers have shown
 }
@@ -42,7 +45,7 @@ type peer struct {
 // New returns Peers for the capitals that a transport connects. allows returns an error for a
 // message of Raft that this capital may neither send nor answer now.
 func New(t Transport, allows func(message any) error) *Peers {
-	return &Peers{transport: t, allows: allows, known: map[raft.ServerID]peer{}}
+	return &Peers{transport: t, allows: allows, own: make(chan raft.RPC), known: map[raft.ServerID]peer{}}
 }
 
 // remember adds an answer of a capital to what is known about the capital.
@@ -126,6 +129,13 @@ func (p *Peers) Transport(filter bool) (t raft.Transport, stop func()) {
 func (p *Peers) filter(allowed chan<- raft.RPC, quit <-chan struct{}) {
 	for {
 		select {
+		case rpc := <-p.own:
+			select {
+			case allowed <- rpc:
+			case <-quit:
+				rpc.Respond(nil, raft.ErrRaftShutdown)
+				return
+			}
 		case rpc := <-p.transport.Consumer():
 			if err := p.allows(rpc.Command); err != nil {
 				// Read the rest of a snapshot, because the next message comes on the same
@@ -151,6 +161,24 @@ func (p *Peers) filter(allowed chan<- raft.RPC, quit <-chan struct{}) {
 		case <-quit:
 			return
 		}
+	}
+}
+
+// RaiseTerm makes this capital's Raft go to a Raft term, unless it is there already. Raft has no call for that, so
+// it gets a heartbeat that names no leader. The transport must have a filter.
+func (p *Peers) RaiseTerm(ctx context.Context, raftTerm uint64) error {
+	done := make(chan raft.RPCResponse, 1)
+	heartbeat := &raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}, Term: raftTerm}
+	select {
+	case p.own <- raft.RPC{Command: heartbeat, RespChan: done}:
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	select {
+	case response := <-done:
+		return response.Error
+	case <-ctx.Done():
+		return ctx.Err()
 	}
 }
 
