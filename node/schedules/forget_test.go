@@ -39,9 +39,6 @@ func forgetSchedule(seed int64) schedule {
 
 // forget begins one of the faults that set a disk back, and returns the function that ends it.
 func (w *world) forget(c *capital, fault string) (end func()) {
-	if fault != "roll-back" && !w.allowLoss(c, true) {
-		return func() {}
-	}
 	_, d := c.current()
 	old := w.copyOf(d.Stores)
 	if fault == "bad-header" {
@@ -51,6 +48,10 @@ func (w *world) forget(c *capital, fault string) (end func()) {
 		}))
 	}
 	return func() {
+		if fault != "roll-back" && !w.allowLoss(c, true) { // not earlier, because the voters may change meanwhile
+			c.beforeWrite.Store(nil)
+			return
+		}
 		c.crash()
 		c.waitStopped()
 		c.beforeWrite.Store(nil)
