@@ -8,13 +8,17 @@ import (
 	"time"
 )
 
+// scriptOnly lists the faults that only scripts and forgetSchedule have. If a disk is set back without
+// a sign of that, moves can be lost, and package node can only report this.
+var scriptOnly = []string{"roll-back"}
+
 // A random schedule has at most maxRemoved steps that remove a capital.
 const maxRemoved = 2
 
 // faultChoices lists the faults from which randomStep picks, frequent faults several times.
-// A "roll-back" can lose moves, so only forgetSchedule has it.
+// randomStep skips those that only scripts may have: see scriptOnly.
 var faultChoices = []string{"crash", "crash", "crash", "crash", "cut", "cut", "isolate", "isolate", "mute", "deafen", "slow", "slow",
-	"slow-disk", "stall-disk", "transfer", "transfer", "snapshot", "snapshot", "wipe", "old-copy", "bad-header", "remove"}
+	"slow-disk", "stall-disk", "transfer", "transfer", "snapshot", "snapshot", "wipe", "roll-back", "remove"}
 
 const ms = time.Millisecond
 
@@ -23,6 +27,18 @@ func randomSchedule(seed int64) schedule {
 	if seed%7 == 1 {
 		return forgetSchedule(seed)
 	}
+	s := mixedSchedule(seed)
+	r := rand.New(rand.NewSource(-seed))
+	for i, x := range s.steps {
+		if x.fault == "wipe" { // some disks lose only their last writes
+			s.steps[i].fault = pick(r, "wipe", "wipe", "old-copy", "bad-header")
+		}
+	}
+	return s
+}
+
+// mixedSchedule returns a random schedule of faults of all kinds, except those of forgetSchedule.
+func mixedSchedule(seed int64) schedule {
 	if seed%5 == 0 {
 		return stalledSchedule(seed)
 	}
@@ -113,7 +129,7 @@ func membersSchedule(seed int64) schedule {
 func faultNear(r *rand.Rand, at time.Duration, capitals int) step {
 	s := randomStep(r, capitals)
 	if s.fault == "remove" || r.Intn(3) > 0 {
-		s = step{fault: pick(r, "crash", "wipe", "wipe", "isolate", "old-copy", "bad-header"), capital: s.capital, duration: 50*ms + randomTime(r, 8000*ms)}
+		s = step{fault: pick(r, "crash", "wipe", "wipe", "isolate"), capital: s.capital, duration: 50*ms + randomTime(r, 8000*ms)}
 	}
 	s.at = at - 1500*ms + randomTime(r, 3000*ms)
 	return s
@@ -138,6 +154,9 @@ func randomLasting(r *rand.Rand, capitals, batch int) (steps []step) {
 
 func randomStep(r *rand.Rand, capitals int) step {
 	s := step{fault: pick(r, faultChoices...), at: randomTime(r, 8000*ms), capital: randomCapital(r, capitals)}
+	for slices.Contains(scriptOnly, s.fault) {
+		s.fault = pick(r, faultChoices...)
+	}
 	if s.fault == "transfer" || s.fault == "snapshot" {
 		return s
 	}
