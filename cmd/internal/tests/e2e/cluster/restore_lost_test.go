@@ -93,7 +93,7 @@ func TestABackupLeadsBackToACluster(t *testing.T) {
 	harness.WantText(t, pasteOne(t, safe, steps[0]), "Created "+m.Folder+"-2")
 }
 
-// TestADroppedMoveIsReported gives one node a move that the others, set back to copies of their disks, do not have.
+// TestADroppedMoveIsReported gives one node a move that the others, whose disks were rolled back, do not have.
 func TestADroppedMoveIsReported(t *testing.T) {
 	t.Parallel()
 	w := harness.NewWorkplace(t, "ash", "birch", "cedar")
@@ -110,8 +110,9 @@ func TestADroppedMoveIsReported(t *testing.T) {
 	harness.AwaitApplied(t, m.Folder)
 	w.Down("talks")
 	for _, id := range []string{"birch", "cedar"} {
-		w.Delete("talks", id, "data")
-		w.Check(os.Rename(w.Path(id), w.Path("talks", id, "data")))
+		old, err := os.ReadFile(w.Path(id, "raft.db"))
+		w.Check(err)
+		w.Check(os.WriteFile(w.Path("talks", id, "data", "raft.db"), old, 0o600)) // in place, because a node recognizes a copy
 	}
 	w.Check(os.Rename(w.Path("talks", "ash"), w.Path("ash")))
 	w.Up("talks")
