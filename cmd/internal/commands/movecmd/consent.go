@@ -90,7 +90,7 @@ func confirmText(ctx context.Context, e *console.Env, c *cli.Context, s *connect
 	return true, nil
 }
 
-// noteShown tells the capital's node that the user has the version of a move before her: in the question, on the
+// noteShown tells the capital's node that the user has been shown the version of a move: in the question, on the
 // control page, or because the same command has written it. After a restore, the node refuses a yes without that.
 func noteShown(ctx context.Context, s *connect.Session, m *terms.Move) {
 	if m.Version <= 1 || !api.LacksVersion(&terms.Move{Verb: m.Verb, Plan: m.Plan}) {

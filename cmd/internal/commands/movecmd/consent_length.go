@@ -2,13 +2,17 @@ package movecmd
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/support/child"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
@@ -83,10 +87,24 @@ func confirmLength(ctx context.Context, e *console.Env, c *cli.Context, s *conne
 }
 
 // chooseLength writes the requested length into a move that has none, so that the move cannot agree to a later request.
-// It returns an error if the requests differ.
+// It returns a console.Failure if the requests differ. It waits for a leader, because a stale record can lack requests.
 func chooseLength(ctx context.Context, c *cli.Context, s *connect.Session, m *terms.Move) error {
-	record, _ := newestRecord(ctx, s) // if no node answers, the move will say so
+	var record []terms.Entry
+	take := func(x *terms.Entry) error {
+		record = append(record, *x)
+		return nil
+	}
 	isRetried := func(x terms.Entry) bool { return x.Move.Capital == m.Capital && x.Move.Number == c.Uint64("number") }
+	_ = s.EachMove(ctx, 1, node.Local, take) // a recorded move can be retried without a leader
+	for !slices.ContainsFunc(record, isRetried) {
+		err := s.EachMove(ctx, uint64(len(record))+1, node.Linearizable, take)
+		if err == nil || errors.Is(err, node.ErrExpelled) { // the answer to an expelled capital's move says more
+			break
+		}
+		if !host.Pause(ctx, 200*time.Millisecond) {
+			return err
+		}
+	}
 	if at := slices.IndexFunc(record, isRetried); at >= 0 {
 		m.For, m.Until = record[at].Move.For, record[at].Move.Until
 		return nil

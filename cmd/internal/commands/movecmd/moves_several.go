@@ -172,11 +172,6 @@ func makeMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 	if isShown := j.confirmed != nil || j.consent != nil || console.IsFromPage(); isShown {
 		noteShown(ctx, s, move)
 	}
-	if lacksLength(s, move) {
-		if err := chooseLength(ctx, c, s, move); err != nil {
-			return err
-		}
-	}
 	answer, err := Submit(ctx, e, c, s, move)
 	if err != nil {
 		return err
