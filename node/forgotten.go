@@ -29,17 +29,17 @@ var errBelowFloor = errors.New("a node that may have forgotten a write does not 
 
 // allows returns an error for a request for votes that the node may neither grant nor send. A nil floor allows all.
 func (f *voteFloor) allows(message any) error {
-	var raftTerm uint64
-	var log voterView
-	switch m := message.(type) {
-	case *raft.RequestVoteRequest:
-		raftTerm, log = m.Term, voterView{raftTerm: m.LastLogTerm, index: m.LastLogIndex}
-	case *raft.RequestPreVoteRequest:
-		raftTerm, log = m.Term, voterView{raftTerm: m.LastLogTerm, index: m.LastLogIndex}
-	default:
+	if f == nil {
 		return nil
 	}
-	if f != nil && (raftTerm <= f.raftTerm || f.log.isLaterThan(log)) {
+	isBelow := false
+	switch m := message.(type) {
+	case *raft.RequestVoteRequest:
+		isBelow = m.Term <= f.raftTerm || f.log.isLaterThan(voterView{raftTerm: m.LastLogTerm, index: m.LastLogIndex})
+	case *raft.RequestPreVoteRequest: // in any Raft term, because a candidate gets to a higher one only through the response
+		isBelow = f.log.isLaterThan(voterView{raftTerm: m.LastLogTerm, index: m.LastLogIndex})
+	}
+	if isBelow {
 		return errBelowFloor
 	}
 	return nil
@@ -88,14 +88,15 @@ func (l reportedLogs) missing() []string {
 // holder returns the node whose log is the floor. Of three or more voters, another one has each committed entry.
 // What only a non-voter has was then never committed, and no candidate could show it.
 func (l reportedLogs) holder() string {
-	if voters := l.voters(); len(voters) >= 3 {
+	voters := l.voters()
+	if len(voters) >= 3 {
 		return l.latestOf(voters)
 	}
-	return l.latestOf(l.ids())
+	return l.latestOf(slices.Concat(voters, l.ids())) // of equal logs, a voter's
 }
 
 // setFloor waits until a current leader or every voter has reported its log, and then limits this node's votes.
-// It returns false if the node has stopped.
+// It returns false if the node has stopped, or has no log and so must rejoin as after a lost disk.
 func (n *Node) setFloor(sign string) bool {
 	cause := "the node may have forgotten a write, because " + sign
 	n.log.Warn(cause + ". It checks with the other nodes before it votes in Raft")
@@ -104,7 +105,7 @@ func (n *Node) setFloor(sign string) bool {
 	leader := ""
 	for pause := minPause; ; pause = min(2*pause, maxJoinPause) {
 		r, err := n.currentRaft()
-		if err != nil {
+		if err != nil || r.LastIndex() == 0 {
 			return false
 		}
 		logs = n.askForLogs(r, logs.voters())
@@ -139,8 +140,12 @@ func (f *voteFloor) waitText(own voterView) string {
 	if !f.log.isLaterThan(own) {
 		return "It is waiting for a leader to bring it up to date"
 	}
-	return fmt.Sprintf("It is waiting for a leader to bring it up to date, and votes for no node that is behind %s. %s",
-		f.holder, ifGoneForGood(f.holder))
+	advice := ifGoneForGood(f.holder)
+	if !slices.Contains(f.log.voters, f.holder) { // no candidate may have its log
+		advice = fmt.Sprintf("If no leader is elected, stop all nodes, and restore them from the data directory of %s; "+
+			`see "parley restore --help"`, f.holder)
+	}
+	return fmt.Sprintf("It is waiting for a leader to bring it up to date, and votes for no node that is behind %s. %s", f.holder, advice)
 }
 
 func ifGoneForGood(ids ...string) string {

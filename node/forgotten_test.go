@@ -132,6 +132,55 @@ func TestACopyOfAWholeClusterStarts(t *testing.T) {
 	}
 }
 
+func TestCopiesElectANodeThatMissedAnElection(t *testing.T) {
+	for _, missed := range []uint64{1, 3} { // Raft terms
+		synctest.Test(t, func(t *testing.T) {
+			c := startedCluster(t, "kyiv", "london", "moscow")
+			defer c.stop()
+			c.say("kyiv", "before")
+			raftTerm := c.nodes["kyiv"].Stats().RaftTerm
+			c.crash("london")
+			c.crash("moscow")
+			_, _ = c.nodes["kyiv"].Submit(withTimeout(t, time.Second), statement("ahead")) // so only kyiv can be elected
+			c.crash("kyiv")
+			for _, id := range []string{"london", "moscow"} {
+				_ = c.stores[id].Stable.SetUint64([]byte("CurrentTerm"), raftTerm+missed) // as after split votes
+			}
+			c.startOnCopies("london", "moscow")
+			c.startWithFounders("kyiv")
+			c.awaitNoSign("london", "moscow")
+			c.checkStatements("before", "ahead")
+		})
+	}
+}
+
+func TestACopyWithoutALogRejoins(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := startedCluster(t, "kyiv", "london", "moscow")
+		defer c.stop()
+		c.say("kyiv", "before")
+		c.crash("moscow")
+		c.wipe("moscow") // it has asked for the record, and a power loss has torn the write of the first entries
+		_ = c.stores["moscow"].SetHistory(c.nodes["kyiv"].History())
+		_ = c.stores["moscow"].SetRole(uint64(roleLearner))
+		_ = c.stores["moscow"].Stable.SetUint64([]byte("CurrentTerm"), c.nodes["kyiv"].Stats().RaftTerm)
+		c.startOnCopies("moscow")
+		c.awaitNoSign("moscow")
+		c.checkStatements("before")
+	})
+}
+
+func TestACopyBehindANonVoterAsksForARestoreFromIt(t *testing.T) {
+	voters := []string{"paris", "rome"}
+	for rome, want := range map[uint64]string{7: "from the data directory of oslo", 8: "--without rome"} {
+		logs := reportedLogs{"oslo": {2, 8, voters}, "paris": {2, 6, voters}, "rome": {2, rome, voters}}
+		floor := voteFloor{log: logs[logs.holder()], holder: logs.holder()}
+		if text := floor.waitText(logs["paris"]); !strings.Contains(text, want) {
+			t.Errorf("with rome at index %d, paris says %q; want %q", rome, text, want)
+		}
+	}
+}
+
 func TestALeaderEndsTheWaitOfACopy(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := startedCluster(t, "kyiv", "london", "moscow", "paris", "rome")
