@@ -213,7 +213,7 @@ func TestSearchesOfAnEngineer(t *testing.T) {
 		"architecture":                    "docs-architecture--how-parley-works",
 		"tutorial":                        "docs-getting-started--tutorial",
 		"getting started":                 "docs-getting-started--tutorial",
-		"changelog":                       "docs-engineers-upgrade-older--",
+		"changelog":                       "docs-engineers-upgrade--",
 		"veto power":                      "docs-scenarios-vetoes--give-a-capital-a-veto",
 		"give a capital a veto":           "docs-scenarios-vetoes--give-a-capital-a-veto",
 	} {
