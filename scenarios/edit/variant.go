@@ -10,6 +10,7 @@ import (
 // variant is a valid scenario that is being edited. After an error, it stays as it is.
 type variant struct {
 	*model.Scenario
+	origin     model.Origin
 	file, text string
 	places     *Places
 	err        error
@@ -17,7 +18,7 @@ type variant struct {
 
 // read replaces the whole text.
 func (v *variant) read(text string) {
-	s, err := parser.Parse(v.file, []byte(text))
+	s, err := parser.ParseFrom(v.origin, v.file, []byte(text))
 	if err != nil {
 		v.err = err
 		return

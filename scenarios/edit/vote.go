@@ -40,7 +40,7 @@ const (
 // WithVote returns the scenario with the text src under another vote. All changes are made in the text,
 // so that traces, pages and kept files have them too. If the scenario has added steps, origin is as for [ParseWith].
 func WithVote(own *model.Scenario, src []byte, origin string, vote Vote) (*ChangedVote, error) {
-	v := &variant{file: own.File}
+	v := &variant{origin: own.Origin, file: own.File}
 	v.read(string(src)) // a scenario with added steps no longer has the expectations of its text
 	if v.err != nil {
 		return nil, v.err

@@ -15,6 +15,7 @@ import (
 	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/network"
@@ -134,8 +135,12 @@ func (in *reader) readHeader(line []byte) (*Run, error) {
 		return nil, in.wrong("invalid trace version %d; run the scenario again with --trace", h.Version)
 	}
 	run := &Run{File: h.File, Text: []byte(h.Text), Seed: h.Seed, On: h.On}
+	origin := model.Stored
+	if h.Version == 1 {
+		origin = model.StoredUpTo20
+	}
 	var err error
-	if run.Scenario, err = scenarios.Parse(h.File, run.Text); err != nil {
+	if run.Scenario, err = scenarios.ParseFrom(origin, h.File, run.Text); err != nil {
 		return nil, in.wrong("this version of Parley rejects the scenario in the trace. Correct the scenario, "+
 			"and run it again with --trace. Reason: %w", err)
 	}

@@ -5,7 +5,7 @@
 //
 // A document is lines of JSON. The first line is the header:
 //
-//	{"parley":"trace","version":1,"scenario":"truce","file":"truce.yaml","seed":1,"on":"virtual","text":"scenario: ..."}
+//	{"parley":"trace","version":2,"scenario":"truce","file":"truce.yaml","seed":1,"on":"virtual","text":"scenario: ..."}
 //
 // Lines of messages have no key "parley". In all other lines the key names the kind of line: "seen"
 // (a [sim.Event]), "entry" (a [terms.Entry] of the record), "report" (the [sim.Report], without
@@ -36,7 +36,8 @@ import (
 )
 
 // Version is the version of the format that this package writes, and the newest that it reads.
-const Version = 1
+// Version 1 differs only in how its scenario is read: see [model.StoredUpTo20].
+const Version = 2
 
 // Run is a run with its messages and events.
 type Run struct {
@@ -140,7 +141,11 @@ func NewWriter(w io.Writer, run *Run) *Writer {
 	out := &Writer{w: bufio.NewWriterSize(w, 64<<10), sum: sha256.New(), scenario: run.Scenario.ID}
 	out.enc = json.NewEncoder(io.MultiWriter(out.w, out.sum))
 	keepsDraws := slices.ContainsFunc(run.Scenario.Script, func(x model.Step) bool { return x.Key != nil })
-	out.write(header{markTrace, Version, run.Scenario.ID, run.File, run.Seed, run.On, string(run.Text), run.Scenario.Added, keepsDraws})
+	version := Version
+	if run.Scenario.Origin.IsEarlier() {
+		version = 1
+	}
+	out.write(header{markTrace, version, run.Scenario.ID, run.File, run.Seed, run.On, string(run.Text), run.Scenario.Added, keepsDraws})
 	return out
 }
 

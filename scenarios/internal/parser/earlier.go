@@ -8,13 +8,13 @@ import (
 	"github.com/parley-sim/parley/scenarios/model"
 )
 
-// Releases up to 0.9.0 made numbers and lengths of values such as "20 km" and 0600 hours. What they have stored
-// beside the text of a file still has those.
-
-// ParseEarlier is like [Parse], but infers the terms of a file without "format: 2" as releases up to 0.9.0 did.
-func ParseEarlier(file string, src []byte) (*model.Scenario, error) {
+// ParseFrom is like [Parse] for a text with any origin.
+func ParseFrom(origin model.Origin, file string, src []byte) (*model.Scenario, error) {
+	if origin == model.OwnFile {
+		return Parse(file, src)
+	}
 	p, err := ReadRespelled(file, src, func(p *Parser, f syntax.Value) {
-		p.isEarlier = true
+		p.Origin, p.Scenario.Origin = origin, origin
 		p.Read(f)
 	})
 	if err != nil {
@@ -25,12 +25,12 @@ func ParseEarlier(file string, src []byte) (*model.Scenario, error) {
 }
 
 // UnderCharter returns the scenario with the text src for a stored charter, which can be nil. That is s itself,
-// unless only [ParseEarlier] gives the terms the kinds that they have there.
+// unless only [model.StoredUpTo9] gives the terms the kinds that they have there.
 func UnderCharter(s *model.Scenario, stored *terms.Charter, src []byte) *model.Scenario {
 	if stored == nil || hasKindsOf(s, stored) {
 		return s
 	}
-	earlier, err := ParseEarlier(s.File, src)
+	earlier, err := ParseFrom(model.StoredUpTo9, s.File, src)
 	if err != nil || !hasKindsOf(earlier, stored) {
 		return s
 	}

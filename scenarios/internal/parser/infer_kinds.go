@@ -46,7 +46,7 @@ func (p *Parser) areWords(values []syntax.Value, u use) bool {
 	switch {
 	case u == asValues && p.Format2:
 		return has(hasLeadingZero)
-	case u == asValues, p.isEarlier && !p.Format2:
+	case u == asValues, p.Origin == model.StoredUpTo9 && !p.Format2:
 		return has(isLabel)
 	case has(hasLeadingZero), has(func(v syntax.Value) bool { return v.Quoted }):
 		return true

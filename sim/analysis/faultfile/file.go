@@ -21,8 +21,11 @@ type File struct {
 }
 
 // Read parses a text.
-func Read(text string) (*File, error) {
-	s, err := scenarios.Parse("", []byte(text))
+func Read(text string) (*File, error) { return ReadFrom(model.OwnFile, text) }
+
+// ReadFrom parses a text with any origin.
+func ReadFrom(origin model.Origin, text string) (*File, error) {
+	s, err := scenarios.ParseFrom(origin, "", []byte(text))
 	if err != nil {
 		return nil, fmt.Errorf("cannot parse the edited file: %w", err)
 	}
@@ -53,7 +56,7 @@ func (f *File) Edited(edits ...edit.Edit) (*File, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot edit the file: %w", err)
 	}
-	return Read(text)
+	return ReadFrom(f.Scenario.Origin, text)
 }
 
 // Fixed returns the file with a seed and without its expectations. Each range of times in its script
@@ -155,7 +158,7 @@ func (f *File) Finished(id, comment string, expect []string) (*File, error) {
 	if strings.Contains(f.Text, "\r\n") {
 		lineEnd = "\r\n"
 	}
-	return Read("# " + strings.Join(strings.Fields(comment), " ") + lineEnd + strings.TrimPrefix(f.Text, "\ufeff"))
+	return ReadFrom(f.Scenario.Origin, "# "+strings.Join(strings.Fields(comment), " ")+lineEnd+strings.TrimPrefix(f.Text, "\ufeff"))
 }
 
 // Names gives files ids that differ, and that are short enough.

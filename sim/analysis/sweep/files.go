@@ -15,6 +15,7 @@ import (
 
 	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report/sheet"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -30,13 +31,24 @@ type fileHeader struct {
 	// FaultsApart is missing in the files of releases up to 0.5.0, if they have random faults: see Sweep.measuresFaults.
 	FaultsApart bool `json:"faults_apart,omitempty"`
 
-	// KeepsWords is missing in the files of releases up to 0.9.0: see scenarios.ParseEarlier.
+	// KeepsWords is missing in the files of releases up to 0.9.0: see model.StoredUpTo9.
 	KeepsWords bool `json:"keeps_words,omitempty"`
 }
 
 // format is the version of the file format. Raise it whenever older versions of parley would
 // misread new files.
-const format = 2
+const format = 3
+
+// origin says how the text in the header is read.
+func (h *fileHeader) origin() model.Origin {
+	switch {
+	case h.Format == format:
+		return model.Stored
+	case h.KeepsWords:
+		return model.StoredUpTo20
+	}
+	return model.StoredUpTo9
+}
 
 // NewWriter writes the first line of a results file. It returns a function that adds the result of
 // a run as a line of JSON. Add the runs in the order of their numbers. If the file's name ends with
@@ -45,9 +57,11 @@ const format = 2
 func (w *Sweep) NewWriter(name string, s Shard, to io.Writer) (write func(*Result) error, err error) {
 	if !strings.HasSuffix(name, ".csv") {
 		h := fileHeader{Format: format, Config: w.Config, Shard: s.String(), FaultsApart: w.hasRandomFaults() && !w.measuresFaults}
-		h.KeepsWords = !w.hasEarlierTerms
+		h.KeepsWords = w.Base.Origin != model.StoredUpTo9
 		if w.first {
 			h.Format = 1
+		} else if w.Base.Origin.IsEarlier() {
+			h.Format = 2
 		}
 		return w.Appender(to), newEncoder(to).Encode(h)
 	}
@@ -151,16 +165,12 @@ func newReader(file string, in io.Reader) (*Reader, error) {
 		return nil, fmt.Errorf("%s: cannot read CSV results, because they do not include the scenario; "+
 			"rerun the sweep with --out FILE.jsonl", file)
 	} else if err := r.in.Decode(&h); h.Format > format {
-		return nil, fmt.Errorf("%s: the file has format %d, but this version of parley reads only formats 1 and %d: use a newer version", file, h.Format, format)
+		return nil, fmt.Errorf("%s: the file has format %d, but this version of parley reads only formats 1 to %d: use a newer version", file, h.Format, format)
 	} else if err != nil || h.Format < 1 || r.csv != nil && h.Format != 1 {
 		return nil, fmt.Errorf("%s: not a sweep results file; expected a .jsonl file written by \"parley sweep --out\"", file)
 	}
 	h.Direct = h.Direct || h.On == onDirect
-	parse := scenarios.ParseEarlier
-	if h.KeepsWords {
-		parse = scenarios.Parse
-	}
-	s, err := parse(h.Scenario+".yaml", []byte(h.Text))
+	s, err := scenarios.ParseFrom(h.origin(), h.Scenario+".yaml", []byte(h.Text))
 	if err != nil {
 		return nil, fmt.Errorf("%s: the scenario in this file has an error (if another version of parley wrote the file, use that version): %w", file, err)
 	}
@@ -174,7 +184,6 @@ func newReader(file string, in io.Reader) (*Reader, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
-	r.Sweep.hasEarlierTerms = !h.KeepsWords
 	if h.Format == 1 {
 		r.Sweep.useFirstFormat()
 	}

@@ -178,7 +178,7 @@ func TestDamagedResults(t *testing.T) {
 	}{
 		"another header":             {func(l [][]byte) [][]byte { l[0] = []byte("{\"a\": 1}\n"); return l }, "not a sweep results file"},
 		"an empty file":              {func([][]byte) [][]byte { return nil }, "not a sweep results file"},
-		"format version 7":           {replace(0, `"parley_sweep":2`, `"parley_sweep":7`), "use a newer version"},
+		"format version 7":           {replace(0, `"parley_sweep":3`, `"parley_sweep":7`), "use a newer version"},
 		"0 runs in the header":       {replace(0, `"runs":30`, `"runs":0`), "a sweep must have 2 to"},
 		"another seed in the header": {replace(0, `"seed":1`, `"seed":2`), "run 1 is missing or damaged"},
 		"a changed outcome":          {replace(4, `"outcome":"`, `"outcome":"x`), "run 4 is missing or damaged"},

@@ -60,8 +60,6 @@ type Sweep struct {
 	// measuresFaults keeps the number of random faults in PlanSummary.Depends, so that the results of an
 	// earlier release give the JSON that they gave. The report leaves it out.
 	measuresFaults bool
-
-	hasEarlierTerms bool // see fileHeader.KeepsWords
 }
 
 // New returns the sweep of a configuration. The error says what is wrong with the configuration.

@@ -55,7 +55,7 @@ func (w *Sweep) baseFileOf(run int) (*faultfile.File, error) {
 		}
 		return file.Edited(faultfile.Set(about, "about"))
 	}
-	file, err := faultfile.Read(w.Text)
+	file, err := faultfile.ReadFrom(w.Base.Origin, w.Text)
 	if err == nil {
 		file.Scenario.SetAdded(w.Added)
 	}

@@ -61,7 +61,7 @@ func ScenarioOf(e *console.Env, c *cli.Context, s *Session) (*model.Scenario, er
 	}
 	var known *model.Scenario
 	if err == nil {
-		known, err = scenarios.Parse(file, text)
+		known, err = scenarios.ParseFrom(model.StoredUpTo20, file, text)
 	}
 	if err != nil {
 		return nil, console.Usagef("%v", err)
@@ -113,7 +113,7 @@ func ScenarioIn(folder string) *model.Scenario {
 	if err != nil {
 		return nil
 	}
-	s, _ := scenarios.Parse(file, text)
+	s, _ := scenarios.ParseFrom(model.StoredUpTo20, file, text)
 	return s
 }
 

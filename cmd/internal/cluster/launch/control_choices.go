@@ -33,7 +33,7 @@ type planChoice struct {
 func (k *controlledCluster) choices() choices {
 	s := &model.Scenario{}
 	if text, file, err := host.Scenario(k.folder); err == nil {
-		if parsed, err := scenarios.Parse(file, text); err == nil {
+		if parsed, err := scenarios.ParseFrom(model.StoredUpTo20, file, text); err == nil {
 			s = agenda.Under(k.charter, parsed, text)
 		}
 	}

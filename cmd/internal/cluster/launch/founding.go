@@ -152,7 +152,7 @@ func TakeOver(e *console.Env, conference *host.Conference, given *inputs.Source)
 		return nil
 	}
 	before, oldPublic := &model.Scenario{}, ""
-	if old, err := scenarios.Parse(file, stored); err == nil {
+	if old, err := scenarios.ParseFrom(model.StoredUpTo20, file, stored); err == nil {
 		before = agenda.Under(conference.Charter, old, stored)
 		oldPublic, _ = keep.Public(agenda.Found(old, stored))
 	}

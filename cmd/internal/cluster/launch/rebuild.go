@@ -65,7 +65,7 @@ func publicScenario(conference *host.Conference) []byte {
 	text, file, err := host.Scenario(conference.Folder)
 	var s *model.Scenario
 	if err == nil {
-		s, err = scenarios.Parse(file, text)
+		s, err = scenarios.ParseFrom(model.StoredUpTo20, file, text)
 	}
 	if err == nil {
 		s, err = UnderCharter(conference, &inputs.Source{Scenario: s, Text: text})

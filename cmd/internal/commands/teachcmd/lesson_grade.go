@@ -19,6 +19,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/web/page"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/exercises"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -94,7 +95,7 @@ type lessonPlayer struct {
 func (p *lessonPlayer) Play(ctx context.Context, games []lesson.Game) []lesson.Played {
 	var jobs []worker.Job
 	for i, g := range games {
-		s, err := scenarios.Parse(g.File, g.Text)
+		s, err := scenarios.ParseFrom(model.StoredUpTo20, g.File, g.Text)
 		if err != nil {
 			return []lesson.Played{{Err: err}}
 		}
@@ -117,7 +118,7 @@ func (l *lessonCall) writeMoment(f *lesson.Folder, g *lesson.Grade) (string, err
 	if m == nil {
 		return "", nil
 	}
-	s, err := scenarios.Parse(m.Game.File, m.Game.Text)
+	s, err := scenarios.ParseFrom(model.StoredUpTo20, m.Game.File, m.Game.Text)
 	if err != nil {
 		return "", err
 	}

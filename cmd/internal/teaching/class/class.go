@@ -140,7 +140,7 @@ func Open(ctx context.Context, o Options) (c *Class, err error) {
 	if c.url, err = parseURL(o.URL); err != nil {
 		return nil, err
 	}
-	if err := c.setScenario(o.Scenario, true); err != nil {
+	if err := c.setScenario(o.Scenario, model.OwnFile); err != nil {
 		return nil, err
 	}
 	ctx, c.stop = context.WithCancel(ctx)
@@ -171,12 +171,8 @@ func Open(ctx context.Context, o Options) (c *Class, err error) {
 
 // setScenario makes the class play the scenario with this YAML text. It returns an error if the
 // text has a mistake, or if a class cannot play the scenario.
-func (c *Class) setScenario(yaml string, keepsWords bool) error {
-	parse := scenarios.ParseEarlier
-	if keepsWords {
-		parse = scenarios.Parse
-	}
-	s, err := parse("-", []byte(yaml))
+func (c *Class) setScenario(yaml string, origin model.Origin) error {
+	s, err := scenarios.ParseFrom(origin, "-", []byte(yaml))
 	if err != nil {
 		return err
 	}
@@ -228,7 +224,7 @@ func (c *Class) load(context.Context) error {
 		return fmt.Errorf("cannot resume the class in %s because its data is unreadable: %w; add --new to start another class",
 			o.Folder, err)
 	}
-	if err := c.setScenario(c.state.Scenario, c.state.KeepsWords); err != nil {
+	if err := c.setScenario(c.state.Scenario, c.state.origin()); err != nil {
 		return fmt.Errorf("cannot resume the class in %s; add --new to start another class. "+
 			"The saved scenario is no longer valid: %w", o.Folder, err)
 	}
@@ -241,7 +237,7 @@ func (c *Class) load(context.Context) error {
 			o.Folder, text.Count(c.state.Rooms, "room"))
 	}
 	return c.change(func(s *state) error {
-		if s.Version = stateVersion; c.url != nil {
+		if s.Version = max(s.Version, 1); c.url != nil {
 			s.Address = "" // the URL, and not an address that was chosen earlier
 		}
 		if s.Since = c.now(); s.Scenario != o.Scenario {

@@ -188,7 +188,7 @@ func TestStoredState(t *testing.T) {
 			t.Errorf("%s was %v, and is %v", key, before[key], after[key])
 		}
 	}
-	for _, newer := range []string{`{"Version": 2, "People": "of another type"}`, `{"Version": 1, "Edition": 99}`} {
+	for _, newer := range []string{`{"Version": 3, "People": "of another type"}`, `{"Version": 1, "Edition": 99}`} {
 		stored, err := open([]byte(newer))
 		if !errors.As(err, new(*InputError)) || !strings.Contains(err.Error(), "newer version of Parley") || !bytes.Equal(stored, []byte(newer)) {
 			t.Errorf("the state %s: got the error %v and the state %s; want a refusal, and no change", newer, err, stored)

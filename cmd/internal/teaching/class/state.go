@@ -6,18 +6,29 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // stateVersion is the version of the format of [state]. The first release that had classes wrote no
-// number, and its state is valid in version 1.
-const stateVersion = 1
+// number, and its state is valid in version 1. Version 2 differs only in how the scenario is read.
+const stateVersion = 2
+
+func (s *state) origin() model.Origin {
+	switch {
+	case s.Version == stateVersion:
+		return model.Stored
+	case s.KeepsWords:
+		return model.StoredUpTo20
+	}
+	return model.StoredUpTo9
+}
 
 // state is everything about a class that is not in the records of its rooms. It is stored on the
 // disk as JSON.
 type state struct {
 	Version    int           // see stateVersion
 	Edition    terms.Edition // as in the charter with which the class began
-	KeepsWords bool          // false in a class that 0.9.0 or an earlier release began: see scenarios.ParseEarlier
+	KeepsWords bool          // false in a class that 0.9.0 or an earlier release began: see model.StoredUpTo9
 	Scenario   string        // the text of the scenario's file
 	Code       string        // the code with which students join
 	Desk       string        // the address of the lecturer's pages; a part of it is secret

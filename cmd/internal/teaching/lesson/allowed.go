@@ -20,8 +20,8 @@ import (
 // Allows reports whether a text of the student's file changes only what the exercise lets her change.
 func Allows(l *exercises.Lesson, text string) bool {
 	text = string(inFormat([]byte(text), formatOf(l.Files[l.Edit])))
-	given, err := scenarios.Parse(l.Edit, l.Files[l.Edit])
-	mine, mistake := scenarios.Parse(l.Edit, []byte(text))
+	given, err := scenarios.ParseFrom(model.StoredUpTo20, l.Edit, l.Files[l.Edit])
+	mine, mistake := scenarios.ParseFrom(model.StoredUpTo20, l.Edit, []byte(text))
 	return err == nil && mistake == nil &&
 		checkUnchangedParts(&submission{lesson: l, files: map[string][]byte{l.Edit: []byte(text)}, mine: mine, given: given}) == nil
 }

@@ -84,7 +84,7 @@ func (s *submission) edited(r exercises.Run, expect []exercises.Line) string {
 	}
 	// If the same changes do not fit the solution either, the student is not to blame.
 	if files, missing := s.lesson.Solution(); missing == nil {
-		if solved, wrong := scenarios.Parse(name, files[name]); wrong == nil {
+		if solved, wrong := scenarios.ParseFrom(model.StoredUpTo20, name, files[name]); wrong == nil {
 			if _, _, err := applyEdits(name, files[name], editsFor(solved, r, expect)); err != nil {
 				s.fail(inputf(`the exercise's %s has an error under "checks". `+
 					"Applying the checks to a copy of the solution failed:\n%w", exercises.File, err))
@@ -130,7 +130,7 @@ func applyEdits(name string, file []byte, edits []edit.Edit) (text string, s *mo
 			return "", nil, err
 		}
 	}
-	s, err = scenarios.Parse(name, []byte(text))
+	s, err = scenarios.ParseFrom(model.StoredUpTo20, name, []byte(text))
 	return text, s, err
 }
 

@@ -21,6 +21,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/exercises"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -152,7 +153,7 @@ func gradeAsWritten(ctx context.Context, l *exercises.Lesson, files map[string][
 		return nil, err
 	}
 	s := &submission{ctx: ctx, lesson: l, files: files, folder: o.Folder, player: player, seeds: o.Seeds, played: map[string]*run{}}
-	if s.given, err = scenarios.Parse(l.Edit, l.Files[l.Edit]); err != nil {
+	if s.given, err = scenarios.ParseFrom(model.StoredUpTo20, l.Edit, l.Files[l.Edit]); err != nil {
 		if l.Number == 0 {
 			return nil, inputf("the exercise's original file has an error; please tell your teacher: %w", err)
 		}
@@ -160,7 +161,7 @@ func gradeAsWritten(ctx context.Context, l *exercises.Lesson, files map[string][
 			"Please report it (see “Report a bug” in Parley's CONTRIBUTING.md): %w", err)
 	}
 	g := &Grade{Lesson: l, Of: l.Points(), submission: s, texts: map[string]string{}}
-	s.mine, g.unreadable = scenarios.Parse(filepath.Join(o.Folder, l.Edit), files[l.Edit])
+	s.mine, g.unreadable = scenarios.ParseFrom(model.StoredUpTo20, filepath.Join(o.Folder, l.Edit), files[l.Edit])
 	if g.unreadable != nil && !o.skipsMistyped {
 		return nil, &InputError{mistypedError{g.unreadable}}
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/exercises"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/text"
@@ -268,7 +269,7 @@ func (k *marker) play(p *piece, files map[string][]byte, b *budget, inPlace bool
 	l, o := p.folder.Lesson, Options{First: p.folder.State.Predictions()}
 	if inPlace {
 		o.Folder = filepath.FromSlash(p.path)
-	} else if s, mistake := scenarios.Parse(l.Edit, files[l.Edit]); k.Programs && (len(files) > 2 || mistake == nil && len(sim.Programs(s)) > 0) {
+	} else if s, mistake := scenarios.ParseFrom(model.StoredUpTo20, l.Edit, files[l.Edit]); k.Programs && (len(files) > 2 || mistake == nil && len(sim.Programs(s)) > 0) {
 		if o.Folder, err = os.MkdirTemp("", "parley-lesson"); err != nil {
 			return nil, err
 		}

@@ -106,7 +106,7 @@ func versionOf(copied, original *exercises.Lesson) string {
 // taskOf returns all of an exercise that decides a grade.
 func taskOf(l *exercises.Lesson) []any {
 	task := []any{l.Edit, l.Parts, l.StepRules}
-	if s, err := scenarios.Parse(l.Edit, l.Files[l.Edit]); err == nil {
+	if s, err := scenarios.ParseFrom(model.StoredUpTo20, l.Edit, l.Files[l.Edit]); err == nil {
 		task = append(task, partsOf(s))
 	}
 	for _, q := range l.Questions {

@@ -18,6 +18,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/exercises"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // New writes a small exercise into a new folder. A teacher begins her own exercise from it.
@@ -86,7 +87,7 @@ func implies(file []byte, path []string) bool {
 // checkNames returns an error if an exercise allows changes to something that its scenario cannot
 // have. Such a slip would fail right answers.
 func checkNames(l *exercises.Lesson) error {
-	s, err := scenarios.Parse(filepath.Join("start", l.Edit), l.Files[l.Edit])
+	s, err := scenarios.ParseFrom(model.StoredUpTo20, filepath.Join("start", l.Edit), l.Files[l.Edit])
 	if err != nil {
 		return err
 	}

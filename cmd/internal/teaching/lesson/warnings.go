@@ -20,6 +20,6 @@ func needsTrailingLogs(l *exercises.Lesson) bool {
 	if slices.Contains(l.Parts, "machines/trailing_logs") {
 		return true
 	}
-	start, err := scenarios.Parse(l.Edit, l.Files[l.Edit])
+	start, err := scenarios.ParseFrom(model.StoredUpTo20, l.Edit, l.Files[l.Edit])
 	return err == nil && start.Machines.TrailingLogs != nil
 }

@@ -88,7 +88,7 @@ func (e *Engine) exercise(ctx context.Context, q *question, progress func(any)) 
 		return nil, fmt.Errorf("this programming exercise is only available on the command line; run \"parley "+
 			"lesson start %d\"", l.Number)
 	}
-	if start, err := scenarios.Parse(l.Edit, l.Files[l.Edit]); err != nil {
+	if start, err := scenarios.ParseFrom(model.StoredUpTo20, l.Edit, l.Files[l.Edit]); err != nil {
 		return nil, fmt.Errorf("the exercise file is invalid (please tell your teacher): %w", err)
 	} else if len(sim.Programs(start)) > 0 {
 		return nil, errProgram
@@ -174,7 +174,7 @@ func (p *checkPlayer) Play(ctx context.Context, all []lesson.Game) []lesson.Play
 // play plays a game. Unlike other runs of the workbench, it keeps the expectations of the file,
 // which are those of the check.
 func (p *checkPlayer) play(ctx context.Context, game *lesson.Game) (*sim.Report, error) {
-	s, err := scenarios.Parse("the scenario", game.Text)
+	s, err := scenarios.ParseFrom(model.StoredUpTo20, "the scenario", game.Text)
 	if err != nil {
 		return nil, errMistake
 	}
