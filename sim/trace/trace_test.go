@@ -165,7 +165,7 @@ func TestDamagedTrace(t *testing.T) {
 		"without the last line": {join(lines[:len(lines)-1]), "its last line is missing"},
 		"without a line":        {join(append(append([]string{}, lines[:5]...), lines[6:]...)), "it had"},
 		"edited":                {strings.Replace(whole, `"from":"london"`, `"from":"moscow"`, 1), "checksum is different"},
-		"newer version":         {strings.Replace(whole, `"version":2`, `"version":7`, 1), "has version 7, but this version of Parley reads only up to version 1"},
+		"newer version":         {strings.Replace(whole, `"version":2`, `"version":7`, 1), "has version 7, but this version of Parley reads only up to version 2"},
 		"version 0":             {strings.Replace(whole, `"version":2`, `"version":0`, 1), "invalid trace version"},
 		"only messages":         {lines[2], "it starts with a message between nodes"},
 		"a scenario":            {"scenario: x\n", "a trace starts with"},

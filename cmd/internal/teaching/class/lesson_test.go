@@ -180,8 +180,8 @@ func TestStoredState(t *testing.T) {
 	}
 	stored, err := open(old)
 	var after map[string]any
-	if err := errors.Join(err, json.Unmarshal(stored, &after)); err != nil || after["Version"] != float64(stateVersion) {
-		t.Fatalf("got the version %v and the error %v, want version %d", after["Version"], err, stateVersion)
+	if err := errors.Join(err, json.Unmarshal(stored, &after)); err != nil || after["Version"] != 1.0 {
+		t.Fatalf("got the version %v and the error %v, want version 1, which keeps the reading of the scenario", after["Version"], err)
 	}
 	for _, key := range []string{"Scenario", "Code", "Rooms", "Phase", "Total", "Elapsed", "People", "Seats", "Notes", "NotesOn", "News", "Requests"} {
 		if fmt.Sprint(before[key]) != fmt.Sprint(after[key]) || before[key] == nil {
