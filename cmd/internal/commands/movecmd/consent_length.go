@@ -21,8 +21,8 @@ import (
 )
 
 const lengthHelp = `Without --for, you agree to the duration that was requested. If the requests
-differ, the move is refused, and Parley lists them. In a terminal, it asks you
-to confirm the latest one instead (see "parley help consent").
+differ, the move is refused, and Parley lists them. In a terminal, it asks
+you to confirm the latest one instead (see "parley help consent").
 
 `
 
