@@ -109,7 +109,7 @@ func TestEveryVerbAndRule(t *testing.T) {
 				t.Error("openapi.json does not list it")
 			}
 			if kind == "Verb" && !slices.Contains(terms.Verbs(), terms.Verb(word)) { // no script has it, so check and why never meet it
-				if !strings.Contains(source("sim/report/*.go"), "terms."+name) {
+				if !strings.Contains(source("sim/report/wording/*.go"), "terms."+name) {
 					t.Error("the reports have no words for it")
 				}
 				return
