@@ -12,6 +12,7 @@ import (
 	"github.com/parley-sim/parley/sim/internal/veto"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/policy/bargain"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // This file judges what a condition says about a plan, its agreement, or pledges.
@@ -191,7 +192,7 @@ func (r judge) compareCondition(e *model.Expectation, facts *FindingFacts) (bool
 	for _, v := range p.Agreement.Violations {
 		by = append(by, v.By)
 	}
-	found := id + " has " + count(len(by), "violation")
+	found := id + " has " + text.Count(len(by), "violation")
 	if len(by) > 20 { // a daily duty can be missed thousands of times
 		by = slices.Compact(slices.Sorted(slices.Values(by)))
 	}
@@ -268,17 +269,9 @@ func (r judge) pledgesTo(term string, facts *FindingFacts) string {
 			by = append(by, p.Capital)
 		}
 	}
-	found := fmt.Sprintf("%s is pledged by %s", term, count(len(by), "capital"))
+	found := fmt.Sprintf("%s is pledged by %s", term, text.Count(len(by), "capital"))
 	if len(by) > 0 && len(by) <= 8 {
 		found += ": " + strings.Join(by, ", ")
 	}
 	return found
-}
-
-// count writes a number with its noun: "1 election", "2 elections".
-func count(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
 }

@@ -22,8 +22,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios/lazy"
 )
 
@@ -230,7 +230,7 @@ func (l *Lesson) Answers(given map[string]string) []byte {
 	fmt.Fprintf(&b, "# %s\n# Predict before you run anything: write each answer after its colon.\n", l.Heading())
 	for _, q := range l.Questions {
 		b.WriteString("\n")
-		for _, line := range wrapped(q.Ask, 78) {
+		for _, line := range terse.Fill(strings.Fields(q.Ask), " ", 78, 78) {
 			fmt.Fprintf(&b, "# %s\n", line)
 		}
 		answer := given[q.ID]
@@ -246,7 +246,7 @@ func (l *Lesson) Answers(given map[string]string) []byte {
 			if strings.TrimSpace(o.Says) == "" {
 				fmt.Fprintf(&b, "#   %s\n", o.Is)
 			}
-			for _, line := range wrapped(o.Says, 60) {
+			for _, line := range terse.Fill(strings.Fields(o.Says), " ", 60, 60) {
 				fmt.Fprintf(&b, "#   %-12s %s\n", o.Is, line)
 				o.Is = "" // the other lines of this option have only the text
 			}
@@ -259,16 +259,4 @@ func (l *Lesson) Answers(given map[string]string) []byte {
 		}
 		return r
 	}, b.Bytes())
-}
-
-// wrapped breaks a text into lines of at most width characters. A longer word gets its own line.
-func wrapped(text string, width int) (lines []string) {
-	for _, w := range strings.Fields(text) {
-		if last := len(lines) - 1; last >= 0 && utf8.RuneCountInString(lines[last]+" "+w) <= width {
-			lines[last] += " " + w
-		} else {
-			lines = append(lines, w)
-		}
-	}
-	return lines
 }

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/report/wording"
@@ -25,7 +26,7 @@ type jsonPastVeto struct {
 func passedOverObjects(w wording.Words, p *account.Plan) (all []jsonPassedOver) {
 	for _, x := range p.PassedOver {
 		o := jsonPassedOver{Capital: x.Answer.Capital, Closed: x.Closed, Caller: x.Caller, Away: x.Answer.Away}
-		o.Stage = wording.Only(w.HasSeveralStages(p.View), x.Answer.Stage)
+		o.Stage = terse.Only(w.HasSeveralStages(p.View), x.Answer.Stage)
 		if past := x.Vetoed; past != nil {
 			o.Vetoed = &jsonPastVeto{past.Plan, past.Version, list(past.Unchanged)}
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/jstemmer/go-junit-report/v2/junit"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/text"
@@ -106,7 +107,7 @@ func suiteOf(run *Run) junit.Testsuite {
 	}
 	for _, f := range run.findings() {
 		_, state := run.words().Unfolded().Finding(r, f.index)
-		found := wording.Only(r.NoQuorum && !f.Settled || r.ProgramFailed(), unknown+"; ") + "found: "
+		found := terse.Only(r.NoQuorum && !f.Settled || r.ProgramFailed(), unknown+"; ") + "found: "
 		add("expect", f.Text, run.statusOf(&f), found+state, d.of(&f)...) // a build server knows a test by its name, so this keeps the ids
 	}
 	if r.NoQuorum && len(r.Findings) == 0 || r.ProgramFailed() {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/observe/raftlogs"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
@@ -27,7 +28,7 @@ func (l *LogView) agreement() logAgreement {
 	if l.Ends == nil {
 		known.Logs = l.wholeLogs()
 	}
-	capitals := wording.Each(l.Nodes, func(n LogNode) string { return n.Capital })
+	capitals := terse.Each(l.Nodes, func(n LogNode) string { return n.Capital })
 	a := logAgreement{sim.FinalLogs(known.StandingsOf(capitals)), map[string]uint64{}}
 	if len(a.Behind) == 0 {
 		return a
@@ -75,7 +76,7 @@ func (t *logTable) agreementClauses(a logAgreement) []string {
 func (t *logTable) whoIsBehind(a logAgreement) string {
 	lacks := func(n int) uint64 { return a.lacks[t.Nodes[n].Capital] }
 	name := func(n int) string {
-		reason := cmp.Or(wording.Only(t.Nodes[n].State == raftlogs.Down, " (down)"), wording.Only(t.Nodes[n].CutOff, " (cut-off)"))
+		reason := cmp.Or(terse.Only(t.Nodes[n].State == raftlogs.Down, " (down)"), terse.Only(t.Nodes[n].CutOff, " (cut-off)"))
 		return t.Words.NameAmid(t.Nodes[n].Capital) + text.Unbroken(reason)
 	}
 	var clauses []string
@@ -89,7 +90,7 @@ func (t *logTable) whoIsBehind(a logAgreement) string {
 			entries = fmt.Sprint(count, " entries")
 		}
 		if count > 0 {
-			clauses = append(clauses, text.Join(wording.Each(nodes, name), "and")+verb+" the last "+entries)
+			clauses = append(clauses, text.Join(terse.Each(nodes, name), "and")+verb+" the last "+entries)
 		}
 	}
 	return strings.Join(clauses, "; ")

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/copies"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
@@ -67,7 +68,7 @@ func (t *logTable) writeEntries() {
 		columns = columns[n:]
 	}
 	hasTimes := slices.ContainsFunc(t.rows, func(r rows.Row) bool { return r.At.Time != "" })
-	t.Para(text.Faint, "", "", wording.Only(hasTimes, t.Words.ZoneNote()))
+	t.Para(text.Faint, "", "", terse.Only(hasTimes, t.Words.ZoneNote()))
 	t.Para(text.Faint, "", "", t.legend()+t.leftOut())
 }
 
@@ -92,14 +93,14 @@ func (t *logTable) columns(areShared bool) (all []logColumn) {
 	})
 	largest := slices.MaxFunc(groups, func(a, b []int) int { return len(a) - len(b) })
 	for _, nodes := range groups {
-		c := logColumn{names: wording.Each(nodes, t.name), nodes: nodes, width: 2}
+		c := logColumn{names: terse.Each(nodes, t.name), nodes: nodes, width: 2}
 		switch {
 		case len(nodes) > 1 && len(groups) == 1:
 			c.names = []string{allNodes(len(nodes))}
 		case len(nodes) > mostStacked && nodes[0] == largest[0]:
 			c.names = []string{fmt.Sprintf("all %d others", len(nodes))}
 		}
-		for _, cell := range append(wording.Each(logged, func(r rows.Row) string { return r.Cells[nodes[0]] }), c.names...) {
+		for _, cell := range append(terse.Each(logged, func(r rows.Row) string { return r.Cells[nodes[0]] }), c.names...) {
 			c.width = min(max(c.width, text.Columns(cell)), t.Width/3)
 		}
 		all = append(all, c)
@@ -128,7 +129,7 @@ func (t *logTable) writeRows(printer *rows.Printer, columns []logColumn) {
 			printer.Print(t.Page, &rows.Row{Mark: "..."})
 		}
 		if r.Cells != nil {
-			last, r.Cells = r.Last, wording.Each(columns, func(c logColumn) string { return r.Cells[c.nodes[0]] })
+			last, r.Cells = r.Last, terse.Each(columns, func(c logColumn) string { return r.Cells[c.nodes[0]] })
 		}
 		printer.Print(t.Page, &r)
 	}
@@ -138,10 +139,10 @@ func (t *logTable) writeRows(printer *rows.Printer, columns []logColumn) {
 func (t *logTable) legend() string {
 	var cells strings.Builder
 	for _, r := range t.rows {
-		cells.WriteString(wording.Only(r.First > 0, r.Mark) + strings.Join(r.Cells, ""))
+		cells.WriteString(terse.Only(r.First > 0, r.Mark) + strings.Join(r.Cells, ""))
 	}
 	explain := func(sign, meaning string) string {
-		return wording.Only(strings.Contains(cells.String(), sign), " "+sign+"\u00a0"+meaning)
+		return terse.Only(strings.Contains(cells.String(), sign), " "+sign+"\u00a0"+meaning)
 	}
 	return "The number under each node is the entry's Raft term." +
 		explain("*", "means stored, but not known to be committed.") +
@@ -170,7 +171,7 @@ func (t *logTable) writeCopies(behind []string) {
 	}
 	for _, nodes := range t.groups(areAlike) {
 		held := t.Nodes[nodes[0]].Holds
-		who := strings.Join(wording.Each(nodes, func(n int) string { return t.name(n) + t.Nodes[n].states() }), ", ")
+		who := strings.Join(terse.Each(nodes, func(n int) string { return t.name(n) + t.Nodes[n].states() }), ", ")
 		hold := "Plans on " + who + ":"
 		t.Gap()
 		switch {
@@ -193,12 +194,12 @@ func (t *logTable) writePlans(hold string, held copies.Copy) {
 			t.Para(text.Plain, "", "", hold+" "+line)
 			return
 		}
-		t.Para(text.Plain, "", "", wording.Only(i == 0, hold))
+		t.Para(text.Plain, "", "", terse.Only(i == 0, hold))
 		if text.Columns(level+line) <= t.Width {
 			parts = []string{line}
 		}
 		for j, part := range parts {
-			t.Para(text.Plain, level+wording.Only(j > 0, level), level+level+level, part)
+			t.Para(text.Plain, level+terse.Only(j > 0, level), level+level+level, part)
 		}
 	}
 }
@@ -207,10 +208,10 @@ func (n *LogNode) states() string {
 	isTermShown := len(n.Entries) > 0 && n.Entries[len(n.Entries)-1].RaftTerm == n.RaftTerm
 	isNonVoter := !n.Votes && n.Read && n.State != "expelled"
 	all := wording.Without([]string{
-		wording.Only(n.State != "follower", n.State), wording.Only(n.CutOff, "cut-off"), wording.Only(isNonVoter, "non-voter"),
-		wording.Only(n.RaftTerm > 0 && !isTermShown, fmt.Sprint("Raft term ", n.RaftTerm)),
+		terse.Only(n.State != "follower", n.State), terse.Only(n.CutOff, "cut-off"), terse.Only(isNonVoter, "non-voter"),
+		terse.Only(n.RaftTerm > 0 && !isTermShown, fmt.Sprint("Raft term ", n.RaftTerm)),
 	}, []string{""})
-	return wording.Only(len(all) > 0, text.Unbroken(" ("+strings.Join(all, ", ")+")"))
+	return terse.Only(len(all) > 0, text.Unbroken(" ("+strings.Join(all, ", ")+")"))
 }
 
 // planHeld writes the state of a plan, and its terms. Of a long text, it gives only the terms in which the copies differ.
@@ -219,8 +220,8 @@ func (t *logTable) planHeld(p copies.Plan) []string {
 	if p.ReplacedBy != "" {
 		line = fmt.Sprintf("%s v%d, replaced by %s", p.ID, p.Version, p.ReplacedBy)
 	}
-	line += wording.Only(p.Stage != "" && p.Stage != "1", " (stage "+p.Stage+")")
-	line += wording.Only(p.Vetoes != nil, ", with a veto from "+t.Words.Amid(p.Vetoes))
+	line += terse.Only(p.Stage != "" && p.Stage != "1", " (stage "+p.Stage+")")
+	line += terse.Only(p.Vetoes != nil, ", with a veto from "+t.Words.Amid(p.Vetoes))
 	shown := p.Terms
 	if len(shown) > wording.LongText {
 		var others [][]terms.Setting
@@ -230,7 +231,7 @@ func (t *logTable) planHeld(p copies.Plan) []string {
 			}
 		}
 		shown = copies.Differing(shown, others...)
-		line += ", " + text.Count(len(p.Terms), "term") + wording.Only(len(shown) > 0, ", including")
+		line += ", " + text.Count(len(p.Terms), "term") + terse.Only(len(shown) > 0, ", including")
 	}
 	return append([]string{line}, t.Words.Articles(shown)...)
 }
@@ -243,5 +244,5 @@ func (t *logTable) leftOut() string {
 	if t.Words.Adviser != nil {
 		command = t.Words.Adviser.Command("record")
 	}
-	return wording.Only(first > 1, fmt.Sprintf(" Entries before index %d are not shown. Run %s to see all moves.", first, command))
+	return terse.Only(first > 1, fmt.Sprintf(" Entries before index %d are not shown. Run %s to see all moves.", first, command))
 }

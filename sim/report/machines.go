@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/wording"
@@ -21,7 +22,7 @@ func Machines(run *Run) []wording.Line {
 		lines = append(lines, wording.Line{Text: fmt.Sprintf(format, args...), Machine: true})
 	}
 	hasLate := slices.ContainsFunc(r.Timeline, func(it sim.Item) bool { return it.Move != nil && it.Move.Late })
-	logged := wording.Only(r.Moves.Refused > 0 && !hasLate, " logged as") // the log also keeps the moves that the rules refuse
+	logged := terse.Only(r.Moves.Refused > 0 && !hasLate, " logged as") // the log also keeps the moves that the rules refuse
 	moves := fmt.Sprintf("%s recorded, %d%s refused", text.Count(r.Moves.Recorded, "move"), r.Moves.Refused, logged)
 	if r.On == string(sim.Direct) {
 		say("This run applied the rules directly, without nodes. %s.", moves)
@@ -42,7 +43,7 @@ func Machines(run *Run) []wording.Line {
 		moves += fmt.Sprintf(". %s reached the leader through another node", text.Count(r.RelayedMoves, "move"))
 	}
 	all := len(run.Scenario.Charter.Capitals)
-	nodes := text.Count(all, "node") + wording.Only(r.Raft.Voters < all, fmt.Sprintf(" (%s)", text.Count(r.Raft.Voters, "Raft voter")))
+	nodes := text.Count(all, "node") + terse.Only(r.Raft.Voters < all, fmt.Sprintf(" (%s)", text.Count(r.Raft.Voters, "Raft voter")))
 	say("%s, %s%s in %.1f s of Raft time. At the end, %s.",
 		nodes, text.Count(r.Raft.Elections, "election"), messages, r.RaftTime.Seconds(), leader)
 	say("%s.", moves)

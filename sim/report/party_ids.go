@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -148,10 +149,10 @@ func SenderIDs(version *Run) string {
 		if !shown.Hides(id) || isTitle || isUnquoted || version.isNeutral(id) {
 			continue
 		}
-		line := "\n  " + string(id.Kind) + wording.Only(title != "", " "+text.Quoted(title)) + ": " + text.OneLine(id.Name)
+		line := "\n  " + string(id.Kind) + terse.Only(title != "", " "+text.Quoted(title)) + ": " + text.OneLine(id.Name)
 		lines = append(lines, line)
 	}
 	slices.Sort(lines)
 	lines = slices.Compact(lines)
-	return wording.Only(lines != nil, "These ids may also be disclosed. Review them before sending."+strings.Join(lines, ""))
+	return terse.Only(lines != nil, "These ids may also be disclosed. Review them before sending."+strings.Join(lines, ""))
 }

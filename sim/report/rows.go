@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
@@ -135,8 +136,8 @@ func (t *runTeller) landed(it *sim.Item) (all []rows.Row) {
 	}
 	if i := slices.IndexFunc(t.waiting, func(x *sim.Played) bool { return isSameMove(x, m) }); i >= 0 {
 		t.waiting, row.Many = slices.Delete(t.waiting, i, i+1), ""
-		row.What += wording.Only(m.Fate.Due < it.At, " "+t.scheduled(m))
-		row.What += wording.Only(it.CommittedAt != 0, " (not committed until "+t.Since(it.CommittedAt)+")")
+		row.What += terse.Only(m.Fate.Due < it.At, " "+t.scheduled(m))
+		row.What += terse.Only(it.CommittedAt != 0, " (not committed until "+t.Since(it.CommittedAt)+")")
 	}
 	if len(m.Via) > 0 && !t.run.NoMachines {
 		row.What, row.Many = row.What+t.Forwarded(m), ""
@@ -242,5 +243,5 @@ func (t *teller) stillWaiting(events []terms.Event) string {
 	if len(moves) == 1 {
 		return "; " + moves[0] + " is still pending"
 	}
-	return wording.Only(moves != nil, "; "+text.Join(moves, "and")+" are still pending")
+	return terse.Only(moves != nil, "; "+text.Join(moves, "and")+" are still pending")
 }

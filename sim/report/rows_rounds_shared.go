@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
 	"github.com/parley-sim/parley/sim/report/wording"
@@ -105,5 +106,5 @@ func (f *roundFinder) movesOf(r *round) string {
 	byWhom := func(v terms.Verb) string {
 		return wording.MoveNoun(&terms.Move{Verb: v}) + " by " + f.ListAmid(capitals[v])
 	}
-	return strings.Join(wording.Each(verbs, byWhom), "; ")
+	return strings.Join(terse.Each(verbs, byWhom), "; ")
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
@@ -61,7 +62,7 @@ func (t *teller) fateOfCounted(m *terms.Move, events []terms.Event) string {
 	if slices.ContainsFunc(events, isUnverified) {
 		return "unverified"
 	}
-	return wording.Only(m.IsAnswer() && m.Verb != terms.VerbConsent && t.Adopted[m.Plan], "after the vote")
+	return terse.Only(m.IsAnswer() && m.Verb != terms.VerbConsent && t.Adopted[m.Plan], "after the vote")
 }
 
 // labels returns the short forms of a move's row, the longest first.
@@ -73,9 +74,9 @@ func labels(w wording.Words, m *sim.Played, row *rows.Row) []string {
 		}
 		return []string{label}
 	}
-	forms := []string{withSubject(w, m, row), row.Short + wording.Only(m.If != nil, " if …")}
-	fate := wording.Only(row.Fate != "", ", "+row.Fate)
-	labels := wording.Each(wording.Without(forms, []string{""}), func(form string) string { return text.OneLine(form + fate) })
+	forms := []string{withSubject(w, m, row), row.Short + terse.Only(m.If != nil, " if …")}
+	fate := terse.Only(row.Fate != "", ", "+row.Fate)
+	labels := terse.Each(wording.Without(forms, []string{""}), func(form string) string { return text.OneLine(form + fate) })
 	if row.Fate == fateOldVersion {
 		labels = append(labels, row.Short+", "+fateRefused)
 	}
@@ -91,7 +92,7 @@ func withSubject(w wording.Words, m *sim.Played, row *rows.Row) string {
 	case m.If != nil:
 		return verb + " if " + w.Condition(*m.If)
 	case m.Verb == terms.VerbSay && !m.Policy:
-		return wording.Only(len(m.Text) < longestQuote, "says: "+text.Quoted(m.Text))
+		return terse.Only(len(m.Text) < longestQuote, "says: "+text.Quoted(m.Text))
 	case m.Verb == terms.VerbSay && len(row.Details) == 1: // why a policy withholds its consent
 		return verb + " (" + row.Details[0] + ")"
 	case len(m.Citing) > 0 && (m.Verb != terms.VerbVeto || !isRecorded):
@@ -101,7 +102,7 @@ func withSubject(w wording.Words, m *sim.Played, row *rows.Row) string {
 	case m.Verb == terms.VerbReport: // with a name, the room for a label would decide which side stands accused
 		return verb + " a violation"
 	}
-	return wording.Only(len(m.Via) > 0 && row.Fate == "", row.Short+" via "+w.Amid(m.Via))
+	return terse.Only(len(m.Via) > 0 && row.Fate == "", row.Short+" via "+w.Amid(m.Via))
 }
 
 // OnBar words a violation or an extension for the bar of its plan: in full, and as labels, the longest first.
@@ -110,7 +111,7 @@ func OnBar(w wording.Words, e *terms.Event) (long string, labels []string) {
 	if e.Kind == terms.EventExtended {
 		return text.OneLine(extension(w, e)), []string{text.OneLine("extended until " + w.Until(e.Until)), "extended"}
 	}
-	fate := wording.Only(isUnverified(*e), "unverified")
-	labels = []string{"violation" + wording.Only(fate != "", ", "+fate), cmp.Or(fate, "violation")}
+	fate := terse.Only(isUnverified(*e), "unverified")
+	labels = []string{"violation" + terse.Only(fate != "", ", "+fate), cmp.Or(fate, "violation")}
 	return text.OneLine(w.ViolationCount(e)), labels
 }

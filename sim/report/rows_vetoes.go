@@ -3,6 +3,7 @@ package report
 import (
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/report/internal/rows"
@@ -20,7 +21,7 @@ func (t *teller) vetoRemarks(m *terms.Move, events []terms.Event) (all []rows.Ef
 		remarks = wording.Grouped(t.Book.EvadedVetoes(m.Plan), wording.VetoerOf, func(x account.PastVeto, who []string) string {
 			mayVeto, isNeeded := t.Book.VetoPower(m.Plan, x.Capital)
 			they, _ := t.Pronouns(who)
-			return t.PastVeto(x, who) + wording.Only(mayVeto && !isNeeded, "; to block this version, "+they+" must veto again")
+			return t.PastVeto(x, who) + terse.Only(mayVeto && !isNeeded, "; to block this version, "+they+" must veto again")
 		})
 	case len(uncited) > 0:
 		are := " is"
@@ -62,18 +63,18 @@ func (t *teller) voteIsOver(plan string) string {
 		}
 		return t.Plan(plan) + " has " + string(v.Agreement.Status)
 	}
-	return "the vote has closed" + wording.Only(t.Adopted[plan], ", and "+t.Plan(plan)+" stays adopted")
+	return "the vote has closed" + terse.Only(t.Adopted[plan], ", and "+t.Plan(plan)+" stays adopted")
 }
 
 // endedAnswers says which answers the last move has ended, and which vetoes outlast a departure.
 func (t *teller) endedAnswers(m *terms.Move) (all []rows.Effect) {
 	add := func(words string) { all = append(all, rows.Effect{Text: words, Look: text.Unsure}) }
 	in := func(plan string) string {
-		return wording.Only(plan != m.Plan && !t.isOnlyPlan(plan), " ("+t.Plan(plan)+")")
+		return terse.Only(plan != m.Plan && !t.isOnlyPlan(plan), " ("+t.Plan(plan)+")")
 	}
 	ended := t.Book.JustEnded()
 	if m.Verb == terms.VerbAmend && len(ended) > 1 {
-		who := wording.Each(ended, func(x account.EndedAnswer) string { return x.Capital })
+		who := terse.Each(ended, func(x account.EndedAnswer) string { return x.Capital })
 		add("the objections from " + t.ListAmid(who) + " are cleared")
 		return all
 	}

@@ -3,6 +3,7 @@ package report
 import (
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/explain/overview"
@@ -78,7 +79,7 @@ func (p *page) toldTogether(d *diagnosis, plans []*account.Plan) map[*account.Pl
 	}
 	told := map[*account.Plan]string{}
 	for _, alike := range wording.GroupBy(plans, tellingOf) {
-		names := wording.Each(alike, func(plan *account.Plan) string { return p.words.Handle(plan.View.ID) })
+		names := terse.Each(alike, func(plan *account.Plan) string { return p.words.Handle(plan.View.ID) })
 		told[alike[0]] = overview.List(names) + " " + inShort(d.words, alike[0])
 	}
 	return told
@@ -92,7 +93,7 @@ func countInForce(plans []*account.Plan, routine int) string {
 			n++
 		}
 	}
-	return text.Count(n, "plan") + " " + overview.InForce.String() + wording.Only(n > routine, " in total")
+	return text.Count(n, "plan") + " " + overview.InForce.String() + terse.Only(n > routine, " in total")
 }
 
 // counted follows the words for the first plan of a kind.
@@ -176,5 +177,5 @@ func (d *diagnosis) alikeFailures() (others map[int][]string, isFolded map[int]b
 
 // sameExpectations follows a failed expectation that stands for those about other plans. Without any, it returns "".
 func sameExpectations(w wording.Words, plans []string) string {
-	return wording.Only(plans != nil, "The same expectation is not met for "+text.Count(len(plans), "more plan")+": "+w.ListPlans(plans)+".")
+	return terse.Only(plans != nil, "The same expectation is not met for "+text.Count(len(plans), "more plan")+": "+w.ListPlans(plans)+".")
 }

@@ -5,7 +5,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim/text"
 )
 
@@ -41,7 +41,7 @@ func quotedLog(log string) []string {
 	if log == "" {
 		return nil
 	}
-	return wording.Each(strings.Split(log, "\n"), func(line string) string { return "| " + line })
+	return terse.Each(strings.Split(log, "\n"), func(line string) string { return "| " + line })
 }
 
 // logs writes the standard error of programs: of all with run.Verbose, else the end of that of one that failed.

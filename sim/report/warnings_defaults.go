@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/edit"
@@ -52,7 +53,7 @@ func (r *Run) guessedFormat() string {
 		return ""
 	}
 	_, isChosen := edit.Locate(r.Scenario.File, []byte(r.Source)).At("format")
-	return wording.Only(!isChosen && !r.isBuiltIn(r.Source), `read as format 1 (older defaults), because it has no "format" line`)
+	return terse.Only(!isChosen && !r.isBuiltIn(r.Source), `read as format 1 (older defaults), because it has no "format" line`)
 }
 
 // isBuiltIn reports whether the text of a run is a built-in scenario, whose format the user cannot change.

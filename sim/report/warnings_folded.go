@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/overview"
@@ -60,7 +61,7 @@ func (w warner) folded(all []planWarning) (warnings []Warning) {
 		byPlan := wording.GroupBy(alike, func(y planWarning) string { return y.plan })
 		if len(byPlan) > wording.MostUnfolded {
 			isDone[x.kind] = true
-			others := wording.Each(byPlan[1:], func(same []planWarning) string { return same[0].plan })
+			others := terse.Each(byPlan[1:], func(same []planWarning) string { return same[0].plan })
 			x.Text += " (likewise for " + text.Count(len(others), "more plan") + ": " + overview.List(others) + ")"
 			// The longest time is enough for all plans.
 			x.Cure = slices.MaxFunc(alike, func(a, b planWarning) int { return cmp.Compare(a.needs, b.needs) }).Cure

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/explain/surprise"
-	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/text"
 )
 
@@ -24,9 +24,9 @@ func (w warner) howToBeInTime(x *surprise.Surprise) string {
 	earlier := "schedule this step before the vote closes " + when
 	if x.IsAdopted && x.Move.Verb == terms.VerbAmend {
 		replace := `, or propose a new plan with "replaces: ` + scenarios.WriteText(x.Plan) + `"`
-		return earlier + replace + wording.Only(!w.hasDefaultVote(), w.keepFormat())
+		return earlier + replace + terse.Only(!w.hasDefaultVote(), w.keepFormat())
 	}
-	return earlier + wording.Only(longer != "", ", or "+longer)
+	return earlier + terse.Only(longer != "", ", or "+longer)
 }
 
 // howToKeepOpen says what to write so that a vote is still open for a move. It returns "" if nothing would help.
@@ -68,7 +68,7 @@ func (w warner) hasDefaultVote() bool { return w.implies("procedure") }
 // keepFormat ends the advice to add a procedure or a timed proposal. With "plans", either can select format 1.
 func (w warner) keepFormat() string {
 	canSwitch := w.implies("format") && w.writes("plans")
-	return wording.Only(canSwitch, "; then also add "+toCopy("format: 2")+" to keep the file's defaults")
+	return terse.Only(canSwitch, "; then also add "+toCopy("format: 2")+" to keep the file's defaults")
 }
 
 // writes reports whether the text of the file has a top-level key.

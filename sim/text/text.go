@@ -15,6 +15,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/terse"
 )
 
 // The widths of text, in columns.
@@ -259,10 +260,7 @@ func Join(items []string, and string) string {
 // Count writes a number with a noun: "1 vote", "2 votes". The second parameter is the noun in the
 // singular.
 func Count[N int | uint64](n N, one string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return fmt.Sprintf("%d %ss", n, one)
+	return fmt.Sprintf("%d %s", n, terse.Plural(n, one, one+"s"))
 }
 
 // Points writes a score: "1 point", "2.5 points".

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/hbollon/go-edlib"
+
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
@@ -304,7 +306,7 @@ func isSlip(a, b *InferredTerm) bool {
 	if slices.ContainsFunc(b.texts, setsA) {
 		return false
 	}
-	return syntax.EditDistance([]rune(spelling.Key(a.ID)), []rune(spelling.Key(b.ID))) == 1
+	return edlib.OSADamerauLevenshteinDistance(spelling.Key(a.ID), spelling.Key(b.ID)) == 1
 }
 
 // warnOfLostZeros warns of a number such as 1.10, which can be the name of an article.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/support/child"
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -129,7 +130,7 @@ func (r *Result) writeCommand(page *text.Page, folder string) {
 		command = runCommand(r.fileOfFirst(folder))
 	}
 	if command == "" {
-		page.Para(text.Plain, "", "", only(folder == "", "Use --out DIR to save the findings as scenario files."))
+		page.Para(text.Plain, "", "", terse.Only(folder == "", "Use --out DIR to save the findings as scenario files."))
 		return
 	}
 	page.Para(text.Plain, "", "", "To see this run:")

@@ -2,8 +2,8 @@ package stress
 
 import (
 	"context"
-	"sync"
-	"sync/atomic"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
@@ -37,21 +37,10 @@ func (c cores) limit(play Player) Player {
 
 // each does n jobs, one on each processor, until one fails.
 func (c cores) each(n int, do func(i int) error) error {
-	var next atomic.Int64
-	var failed atomic.Pointer[error]
-	var all sync.WaitGroup
-	for range cap(c) {
-		all.Go(func() {
-			for i := int(next.Add(1)) - 1; i < n && failed.Load() == nil; i = int(next.Add(1)) - 1 {
-				if err := do(i); err != nil {
-					failed.CompareAndSwap(nil, &err)
-				}
-			}
-		})
+	all, ctx := errgroup.WithContext(context.Background())
+	all.SetLimit(cap(c))
+	for i := 0; i < n && ctx.Err() == nil; i++ {
+		all.Go(func() error { return do(i) })
 	}
-	all.Wait()
-	if err := failed.Load(); err != nil {
-		return *err
-	}
-	return nil
+	return all.Wait()
 }

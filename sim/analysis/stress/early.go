@@ -3,6 +3,7 @@ package stress
 import (
 	"sync"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim/text"
 )
 
@@ -43,6 +44,6 @@ func (r *Result) inShort(f *Finding) string {
 	if f.isElection() {
 		span = " on "
 	}
-	outcome := r.outcomeCell(f) + only(f.OnlyHorizon, ", because the run ends too soon")
+	outcome := r.outcomeCell(f) + terse.Only(f.OnlyHorizon, ", because the run ends too soon")
 	return r.faultName(f) + span + r.since(f.From) + r.ifElected(f) + ": " + outcome
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
@@ -51,20 +52,13 @@ func (r *Result) writeFindings(page *text.Page, heading, folder string, chosen f
 			r.writeCure(page, "  ", equal[0])
 		}
 		if folder != "" {
-			more := only(len(equal) > 1, fmt.Sprintf(" and %d more", len(equal)-1))
+			more := terse.Only(len(equal) > 1, fmt.Sprintf(" and %d more", len(equal)-1))
 			page.Line("  " + page.Styled(text.Faint, text.Clean(filepath.Join(folder, equal[0].Name))+more))
 		}
 	}
 }
 
 func (r *Result) words() wording.Words { return wording.WordsIn(r.scenario) }
-
-func only(wanted bool, s string) string {
-	if wanted {
-		return s
-	}
-	return ""
-}
 
 // together groups the chosen findings that differ only in what fails.
 func (r *Result) together(chosen func(*Finding) bool) (groups [][]*Finding) {
@@ -108,8 +102,8 @@ func (r *Result) sentence(equal []*Finding) string {
 // aside continues the changes of a finding with how its run differs. That need not be their cause, so it has no "because".
 func (r *Result) aside(f *Finding) string {
 	reason := r.reasonOf(f)
-	plan := only(len(f.namedChanges()) > 1, "for "+r.words().Plan(f.origin().ID)+", ")
-	return only(reason != "", " ("+plan+reason+")")
+	plan := terse.Only(len(f.namedChanges()) > 1, "for "+r.words().Plan(f.origin().ID)+", ")
+	return terse.Only(reason != "", " ("+plan+reason+")")
 }
 
 // faultOf says what fails in equal findings, from when and how long.
@@ -127,14 +121,14 @@ func (r *Result) faultOf(equal []*Finding) string {
 	if f.From.Add(f.For) > r.scenario.Start.Add(r.scenario.Longest()) {
 		span = "from " + w.When(f.From) + " until the run ends"
 	}
-	return strings.Join(subjects, ", or ") + only(len(subjects) > 1, ",") + " " + span + r.ifElected(f)
+	return strings.Join(subjects, ", or ") + terse.Only(len(subjects) > 1, ",") + " " + span + r.ifElected(f)
 }
 
 // ifElected names the winners of elections that a finding needs.
 func (r *Result) ifElected(f *Finding) (clause string) {
 	for i, id := range f.Elected {
 		name := r.words().Name(id)
-		clause += only(i == 0, ", if "+name+" is elected") + only(i > 0, ", and later "+name)
+		clause += terse.Only(i == 0, ", if "+name+" is elected") + terse.Only(i > 0, ", and later "+name)
 	}
 	return clause
 }
@@ -163,7 +157,7 @@ func (f *Finding) length() string {
 	default:
 		least = "more than " + (f.For - terms.Minute).Words()
 	}
-	return least + only(f.mostThatHarms() != 0, " (but at most "+f.UpTo.Words()+")")
+	return least + terse.Only(f.mostThatHarms() != 0, " (but at most "+f.UpTo.Words()+")")
 }
 
 // mostThatHarms returns UpTo, or 0 if only the end of the run sets that limit, or a longer fault does harm again.
@@ -182,7 +176,7 @@ func (r *Result) subjects(equal []*Finding) (all []string) {
 	who := func(kind Kind) string { return r.anyOf(equal, kind) }
 	downOrIsolated := r.anyOf(equal, Crash) == r.anyOf(equal, Isolate)
 	if who(Crash) != "" {
-		all = append(all, who(Crash)+" down"+only(downOrIsolated, " or isolated"))
+		all = append(all, who(Crash)+" down"+terse.Only(downOrIsolated, " or isolated"))
 	}
 	if who(Isolate) != "" && !downOrIsolated {
 		all = append(all, who(Isolate)+" isolated")

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/analysis/faultfile"
 	"github.com/parley-sim/parley/sim/explain/account"
@@ -36,7 +37,7 @@ func (r *Result) writeOthers(page *text.Page) {
 			effect = "the same effect as above"
 		}
 		from := r.sinceIn(r.words().WithISODates(), f.From)
-		length := only(!f.isElection(), faultfile.Duration(f.For))
+		length := terse.Only(!f.isElection(), faultfile.Duration(f.For))
 		table = append(table, []string{r.faultCell(f), from, length, effect, r.outcomeCell(f)})
 	}
 	page.Para(text.Plain, "", "", "Other faults that change the outcome:")
@@ -98,7 +99,7 @@ func (r *Result) sameEffect(first *Finding, others []*Finding) string {
 			faults = append(faults, "losing the quorum")
 		}
 	}
-	return only(faults != nil, text.UpperFirst(text.Join(faults, "or"))+" for the same period has the same effect.")
+	return terse.Only(faults != nil, text.UpperFirst(text.Join(faults, "or"))+" for the same period has the same effect.")
 }
 
 func (r *Result) faultCell(f *Finding) string { return r.faultName(f) + r.ifElected(f) }

@@ -3,6 +3,7 @@ package stress
 import (
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
@@ -78,7 +79,7 @@ func (r *Result) whoCanBeDown() string {
 	if len(r.CanBeDown) == 0 {
 		return ""
 	}
-	anyOf := func(ids []string) string { return only(len(ids) > 1, "any one of ") + r.words().ListAll(ids) }
+	anyOf := func(ids []string) string { return terse.Only(len(ids) > 1, "any one of ") + r.words().ListAll(ids) }
 	sentence := "The outcome is the same if " + anyOf(r.CanBeDown) + " is down for the whole run"
 	const unbound = "that capital doesn't join an agreement that would otherwise bind it."
 	switch len(r.UnboundIfDown) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 )
@@ -20,10 +21,6 @@ type difference struct {
 type loss struct {
 	Hindrance
 	entry *terms.Entry // of the replay
-}
-
-func where(all []loss, test func(loss) bool) []loss {
-	return slices.DeleteFunc(slices.Clone(all), func(x loss) bool { return !test(x) })
 }
 
 // takesPosition reports whether a vote counts the move.
@@ -53,11 +50,11 @@ func (d *difference) losses() []loss {
 
 // ofRound returns those of the losses in a round that its end depends on.
 func (d *difference) ofRound(lost []loss, ours, theirs *round) []loss {
-	if ends := where(lost, func(x loss) bool { return endsRound(&x.entry.Move) }); len(ends) > 0 {
+	if ends := terse.Filter(lost, func(x loss) bool { return endsRound(&x.entry.Move) }); len(ends) > 0 {
 		return ends
 	}
-	answers := where(lost, loss.takesPosition)
-	others := d.needed(where(lost, func(x loss) bool { return !x.takesPosition() }))
+	answers := terse.Filter(lost, loss.takesPosition)
+	others := d.needed(terse.Filter(lost, func(x loss) bool { return !x.takesPosition() }))
 	if counted := d.counted(answers, ours, theirs); len(counted)+len(others) > 0 {
 		return append(counted, others...)
 	}
@@ -67,7 +64,7 @@ func (d *difference) ofRound(lost []loss, ours, theirs *round) []loss {
 // ofAgreement returns the losses of a plan that both runs adopt with the same text.
 func (d *difference) ofAgreement(ours, theirs []*round) []loss {
 	ties := OtherTies(d.with, d.without)
-	signing := where(d.ofSigning(ours, theirs), func(x loss) bool {
+	signing := terse.Filter(d.ofSigning(ours, theirs), func(x loss) bool {
 		return slices.ContainsFunc(ties, func(c TieChange) bool {
 			return c.Capital == x.Move.Capital && (c.With == NeverBound || c.Without == NeverBound)
 		})
@@ -87,7 +84,7 @@ func (d *difference) ofSigning(ours, theirs []*round) (all []loss) {
 			all = append(all, d.hindered(lacking(x.moves, ours[i].moves), ours[i])...)
 		}
 	}
-	return where(all, loss.takesPosition)
+	return terse.Filter(all, loss.takesPosition)
 }
 
 // afterAdoption returns the moves that count for the agreement of the replay, and came too late or never in the run.

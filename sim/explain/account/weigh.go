@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -37,7 +38,7 @@ func (d *difference) counted(answers []loss, ours, theirs *round) []loss {
 	if len(changed) <= mostWeighed {
 		changed = turning(ballot, was, otherwise, changed)
 	}
-	return where(answers, func(x loss) bool {
+	return terse.Filter(answers, func(x loss) bool {
 		return slices.ContainsFunc(changed, func(i int) bool {
 			isTakenBack := x.Move.Verb == terms.VerbVeto && otherwise[i] == terms.Consent
 			return voters[i].ID == x.Move.Capital && !isTakenBack
@@ -112,10 +113,10 @@ func (d *difference) needed(all []loss) []loss {
 		change := Compare(d.fateWithout(some), whole)
 		return change != Unchanged && (change != ChangedBound || isOfTies)
 	}
-	found := where(all, func(x loss) bool { return matter(x) })
+	found := terse.Filter(all, func(x loss) bool { return matter(x) })
 	for _, x := range all {
 		hasItsVerb := func(y loss) bool { return y.entry.Move.Verb == x.entry.Move.Verb }
-		group := where(all, hasItsVerb)
+		group := terse.Filter(all, hasItsVerb)
 		isNewGroup := len(group) > 1 && group[0].entry == x.entry && !slices.ContainsFunc(found, hasItsVerb)
 		if isNewGroup && matter(group...) {
 			found = append(found, group...)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 	"github.com/parley-sim/parley/sim/mediation/standing"
@@ -40,9 +41,9 @@ func (a *account) accusations() Table {
 // limitOfViolations says how many violations end an agreement, or returns "".
 func (a *account) limitOfViolations() string {
 	d := a.paper.plan.Draft
-	within := only(d.CollapsesWithin > 0, " within "+wording.Span(d.CollapsesWithin))
-	unverified := only(d.VerifiedBy == nil, " It has no verifier, so each accusation counts as one.")
-	return only(d.CollapsesAfter > 0, "Under its terms, the agreement ends after "+counted(d.CollapsesAfter,
+	within := terse.Only(d.CollapsesWithin > 0, " within "+wording.Span(d.CollapsesWithin))
+	unverified := terse.Only(d.VerifiedBy == nil, " It has no verifier, so each accusation counts as one.")
+	return terse.Only(d.CollapsesAfter > 0, "Under its terms, the agreement ends after "+counted(d.CollapsesAfter,
 		"violation")+within+"."+unverified)
 }
 
@@ -61,7 +62,7 @@ func (a *account) accusedOf(x accusation) string {
 
 func (a *account) reported() (all []accusation) {
 	if x := a.view.Agreement; x != nil {
-		all = each(x.Reports, func(r terms.Report) accusation { return accusation{Report: r} })
+		all = terse.Each(x.Reports, func(r terms.Report) accusation { return accusation{Report: r} })
 		for _, v := range x.Violations {
 			isReport := slices.ContainsFunc(x.Reports, func(r terms.Report) bool { return r.Against == v.By && r.Text == v.Text })
 			if v.Step == "" && (v.Facts.Accuser != "" || !isReport) {
@@ -101,7 +102,9 @@ func denies(m standing.Move, x accusation) bool {
 
 // accusationState words an accusation. It is no fact unless the verifiers have confirmed it.
 func (a *account) accusationState(x accusation) Cell {
-	did := func(who []string, what string) string { return only(len(who) > 0, a.names(who...)+" "+what+" it.") }
+	did := func(who []string, what string) string {
+		return terse.Only(len(who) > 0, a.names(who...)+" "+what+" it.")
+	}
 	var notes []string
 	moves := a.movesOn(a.book)
 	if i := slices.IndexFunc(moves, func(m standing.Move) bool { return denies(m, x) }); i >= 0 {
@@ -109,7 +112,7 @@ func (a *account) accusationState(x accusation) Cell {
 	}
 	notes = append(notes, filled(did(x.Confirmed, "confirmed"), did(x.Objected, "disputed"))...)
 	state := Cell{Text: "An accusation", style: doc.Ask}
-	lacking := filter(cmp.Or(a.paper.plan.Draft.VerifiedBy, &terms.Body{}).Members, func(id string) bool {
+	lacking := terse.Filter(cmp.Or(a.paper.plan.Draft.VerifiedBy, &terms.Body{}).Members, func(id string) bool {
 		return !slices.Contains(x.Confirmed, id) && !slices.Contains(x.Objected, id)
 	})
 	switch {

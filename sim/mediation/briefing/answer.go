@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -108,19 +109,19 @@ type Offer struct {
 
 func (a *Answer) say(sentences ...string) {
 	for _, s := range filled(sentences...) {
-		a.Lead = append(a.Lead, Phrase{Text: only(a.Lead != nil, " ") + s})
+		a.Lead = append(a.Lead, Phrase{Text: terse.Only(a.Lead != nil, " ") + s})
 	}
 }
 
 // lead returns the sentences below the headline.
 func (a *Answer) lead() string {
-	return strings.Join(each(a.Lead, func(x Phrase) string { return x.Text }), "")
+	return strings.Join(terse.Each(a.Lead, func(x Phrase) string { return x.Text }), "")
 }
 
 // blocks returns an answer for a document: at the top of a page, or below a heading.
 func (a *Answer) blocks(top bool) (all []doc.Block) {
 	level := doc.Subheading
-	all = []doc.Block{doc.Paragraph{Kind: doc.Prose, Text: doc.In(doc.Bold, a.Headline).And(doc.Plain, only(a.Lead != nil, " "+a.lead()))}}
+	all = []doc.Block{doc.Paragraph{Kind: doc.Prose, Text: doc.In(doc.Bold, a.Headline).And(doc.Plain, terse.Only(a.Lead != nil, " "+a.lead()))}}
 	if top {
 		level, all = doc.Heading, []doc.Block{doc.Say(doc.Headline, a.Headline), doc.Say(doc.Lead, a.lead())}
 	}
@@ -139,7 +140,7 @@ func (a *Answer) blocks(top bool) (all []doc.Block) {
 func (x *Table) blocks(level doc.Kind) (all []doc.Block) {
 	t := &doc.Table{Head: x.Head, Widths: x.widths}
 	for _, r := range x.Rows {
-		cells := each(r.Cells, func(c Cell) doc.Text { return doc.In(c.style, c.Text).And(doc.Below, c.Note) })
+		cells := terse.Each(r.Cells, func(c Cell) doc.Text { return doc.In(c.style, c.Text).And(doc.Below, c.Note) })
 		if !r.continues {
 			t.Groups = append(t.Groups, doc.Group{Alarm: x.Alarm, Number: r.Number, Title: doc.Wording(r.style, r.Title).And(doc.Below, r.Note)})
 		}
@@ -183,5 +184,5 @@ func (x *Table) tidy(names map[int]string) {
 func heading(title, note string) doc.Paragraph { return titled(doc.Heading, title, note) }
 
 func titled(level doc.Kind, title, note string) doc.Paragraph {
-	return doc.Paragraph{Kind: level, Text: doc.In(doc.Plain, title).And(doc.Muted, only(note != "", " · "+note))}
+	return doc.Paragraph{Kind: level, Text: doc.In(doc.Plain, title).And(doc.Muted, terse.Only(note != "", " · "+note))}
 }

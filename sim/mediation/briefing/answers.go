@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	recorded "github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/mediation/standing"
@@ -61,14 +62,14 @@ func (a *account) answerWords(m standing.Move) string {
 	if writes(m) {
 		version = m.Version
 	}
-	words := pastTenses[m.Move.Verb] + " on " + a.w.Date(m.Move.Time) + only(v.Version > 1 && version > 0, fmt.Sprintf(" (version %d of %d)", version, v.Version))
+	words := pastTenses[m.Move.Verb] + " on " + a.w.Date(m.Move.Time) + terse.Only(v.Version > 1 && version > 0, fmt.Sprintf(" (version %d of %d)", version, v.Version))
 	if m.Move.Verb == terms.VerbAmend { // its comment stands with the amendment
 		return words
 	}
 	if m.Move.If != nil {
 		words += ", if " + a.w.Condition(*m.Move.If)
 	}
-	words += only(len(m.Move.Citing) > 0, ", citing "+a.w.Terms(m.Move.Citing))
+	words += terse.Only(len(m.Move.Citing) > 0, ", citing "+a.w.Terms(m.Move.Citing))
 	if m.Result.Code == terms.RefusedState && v.Outcome == terms.Lapsed && m.Move.Time > v.DecidedAt {
 		return words + ", " + roughly(a.w.Lateness(v.DecidedAt, m.Move.Time)) + " late (votes were due by " +
 			a.w.Until(v.DecidedAt) + ")" + quote(m)
@@ -106,20 +107,20 @@ func (a *account) silences() []string {
 		}
 	}
 	consenting := a.withFates(a.alone, &v, a.alone.BySilence(&v))
-	onVersion := only(v.Version > 1, fmt.Sprintf(" on version %d", v.Version))
-	return filled(only(none != nil, "No vote"+onVersion+" from "+a.amid(none...)+" has been recorded."),
-		only(inStage != nil, "No further vote from "+a.amid(inStage...)+" has been recorded in the stage "+text.Quoted(v.Stage)+"."),
-		only(consenting != "", "The silence of "+consenting+" counts as consent."),
-		only(unasked != nil, "The vote closed with no vote recorded from "+a.amid(unasked...)+"."))
+	onVersion := terse.Only(v.Version > 1, fmt.Sprintf(" on version %d", v.Version))
+	return filled(terse.Only(none != nil, "No vote"+onVersion+" from "+a.amid(none...)+" has been recorded."),
+		terse.Only(inStage != nil, "No further vote from "+a.amid(inStage...)+" has been recorded in the stage "+text.Quoted(v.Stage)+"."),
+		terse.Only(consenting != "", "The silence of "+consenting+" counts as consent."),
+		terse.Only(unasked != nil, "The vote closed with no vote recorded from "+a.amid(unasked...)+"."))
 }
 
 // withFates names parties of which a vote has no answer, each with what became of one that it gave:
 // "North and South (the rules refused its veto)".
 func (a *account) withFates(b *standing.Book, v *terms.PlanView, parties []string) string {
 	told := b.Account(v)
-	return text.Join(each(a.alphabetical(parties), func(id string) string {
+	return text.Join(terse.Each(a.alphabetical(parties), func(id string) string {
 		fate := b.Words.Attempt(*cmp.Or(told.Answer(id), &recorded.Answer{Is: recorded.None}))
-		return a.amid(id) + only(fate != "", " ("+fate+")")
+		return a.amid(id) + terse.Only(fate != "", " ("+fate+")")
 	}), "and")
 }
 
@@ -131,8 +132,8 @@ func (a *account) assumedSilence() []string {
 	}
 	silent := func(b *standing.Book) []string {
 		v := viewIn(b, a.view.ID)
-		all := filter(b.All(&v, true), func(x standing.Standing) bool { return x.Is == standing.NoAnswer || x.Late })
-		return each(all, func(x standing.Standing) string { return x.Party })
+		all := terse.Filter(b.All(&v, true), func(x standing.Standing) bool { return x.Is == standing.NoAnswer || x.Late })
+		return terse.Each(all, func(x standing.Standing) string { return x.Party })
 	}
 	assumed := silent(a.Talks.book)
 	if len(assumed) == 0 || len(assumed) >= len(silent(a.alone)) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios/model"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 	"github.com/parley-sim/parley/sim/mediation/tabled"
@@ -19,8 +20,8 @@ func (t *Talks) restsOn() []doc.Block {
 	if first == "" && slices.ContainsFunc(t.families(), func(f *family) bool { return t.matrixOf(f).HasLimits() }) && assumed {
 		first = "The limits are assumed"
 	}
-	would := only(assumed, "“Would” marks what follows from the recorded positions. Nobody has said it.")
-	items := doc.Bullets{doc.In(doc.Bold, only(first != "", first+". ")).And(doc.Plain, strings.Join(filled(only(rest != "", rest+"."), would), " "))}
+	would := terse.Only(assumed, "“Would” marks what follows from the recorded positions. Nobody has said it.")
+	items := doc.Bullets{doc.In(doc.Bold, terse.Only(first != "", first+". ")).And(doc.Plain, strings.Join(filled(terse.Only(rest != "", rest+"."), would), " "))}
 	add := func(sentences ...string) {
 		items = append(items, doc.In(doc.Plain, strings.Join(filled(sentences...), " ")))
 	}
@@ -28,12 +29,12 @@ func (t *Talks) restsOn() []doc.Block {
 		return x.Move != nil && (x.At != nil && x.At.Min != x.At.Max || x.After.Min != x.After.Max)
 	})
 	if t.hasHistory() {
-		add("The moves"+only(t.hasDates(), " and their dates")+" come from the scenario.",
-			only(drawn, "Where it gives a range of times, one was drawn at random."), hypotheses(t.s))
+		add("The moves"+terse.Only(t.hasDates(), " and their dates")+" come from the scenario.",
+			terse.Only(drawn, "Where it gives a range of times, one was drawn at random."), hypotheses(t.s))
 	}
 	searched := slices.ContainsFunc(t.families(), func(f *family) bool { return t.isOpen(f) && t.hasLimits(f) && !t.inWords(f) })
 	if rules := t.rules(); !slices.ContainsFunc(t.papers, t.isSigned) || len(t.papers) > 1 {
-		add(append(rules, only(searched, "Only the listed values were tried. Concessions are counted, not weighed."))...)
+		add(append(rules, terse.Only(searched, "Only the listed values were tried. Concessions are counted, not weighed."))...)
 	}
 	if searched && len(t.said.Objections) > 0 {
 		add("A stated objection counts as a red line until its party lifts it or consents.")
@@ -42,21 +43,21 @@ func (t *Talks) restsOn() []doc.Block {
 	if slices.ContainsFunc(t.papers, func(p *paper) bool { return p.from != nil }) {
 		add("A simulated version is a plan as amended by the parties’ policies. It is not a forecast, and no party has offered it.")
 	}
-	programs := each(filter(t.s.Parties, func(p model.Party) bool { return p.Policy != nil && len(p.Policy.Program) > 0 }), func(p model.Party) string { return p.Capital })
-	add(only(programs != nil, "A program plays "+t.amid(programs...)+". It was not run: only its limits were read."))
+	programs := terse.Each(terse.Filter(t.s.Parties, func(p model.Party) bool { return p.Policy != nil && len(p.Policy.Program) > 0 }), func(p model.Party) string { return p.Capital })
+	add(terse.Only(programs != nil, "A program plays "+t.amid(programs...)+". It was not run: only its limits were read."))
 	if sources := t.sources(); len(sources) <= shortSources {
 		add(sources)
 	} else {
 		add("The sources are on the last page.")
 	}
-	return []doc.Block{heading("What this rests on", ""), doc.Bullets(filter(items, func(x doc.Text) bool { return len(x) > 0 }))}
+	return []doc.Block{heading("What this rests on", ""), doc.Bullets(terse.Filter(items, func(x doc.Text) bool { return len(x) > 0 }))}
 }
 
 // shortSources is how many characters of sources page 1 has room for.
 const shortSources = 200
 
 func (t *Talks) sources() string {
-	return only(len(t.s.Sources) > 0, "Sources: "+text.OneLine(strings.Join(t.s.Sources, "; ")))
+	return terse.Only(len(t.s.Sources) > 0, "Sources: "+text.OneLine(strings.Join(t.s.Sources, "; ")))
 }
 
 var hypothesesBegin = regexp.MustCompile(`Hypothes[ei]s:`)
@@ -78,7 +79,7 @@ func hypotheses(s *model.Scenario) string {
 // words each move of the script as a fact, also an invented one. where says where to read more.
 // If there is neither a move to tell nor more to read, it does not warn.
 func (t *Talks) caveat(file *model.Scenario, where string) []doc.Block {
-	more := only(t.hasHistory(), " Do not cite these moves as historical fact.") + where
+	more := terse.Only(t.hasHistory(), " Do not cite these moves as historical fact.") + where
 	if more == "" || tabled.Caveat(file) == "" {
 		return nil
 	}
@@ -88,7 +89,7 @@ func (t *Talks) caveat(file *model.Scenario, where string) []doc.Block {
 // faultsCaveat warns that a run of a file with faults can end otherwise than its briefing says.
 func faultsCaveat(file *model.Scenario) string {
 	hasFaults := slices.ContainsFunc(file.Script, func(x model.Step) bool { return x.Fault != nil })
-	return only(hasFaults, "This briefing leaves out the scenario’s faults, so running the scenario may give a different outcome.")
+	return terse.Only(hasFaults, "This briefing leaves out the scenario’s faults, so running the scenario may give a different outcome.")
 }
 
 func withoutFaults(file *model.Scenario) []doc.Block {
@@ -101,7 +102,7 @@ func withoutFaults(file *model.Scenario) []doc.Block {
 // description returns the author's whole description, of which Parley cannot tell what matters.
 func (t *Talks) description() (all []doc.Block) {
 	if paragraphs := filled(wording.Paragraphs(t.s.About)...); len(paragraphs) > 0 {
-		all = append([]doc.Block{heading("About this scenario", "in its author's words")}, each(paragraphs, func(p string) doc.Block { return doc.Say(doc.Prose, p) })...)
+		all = append([]doc.Block{heading("About this scenario", "in its author's words")}, terse.Each(paragraphs, func(p string) doc.Block { return doc.Say(doc.Prose, p) })...)
 	}
 	return all
 }
@@ -119,11 +120,11 @@ func (t *Talks) rules() (all []string) {
 	if len(all) == 1 {
 		return all
 	}
-	return each(all, func(rule string) string { return text.UpperFirst(some(papers[rule], "and")) + ": " + rule })
+	return terse.Each(all, func(rule string) string { return text.UpperFirst(some(papers[rule], "and")) + ": " + rule })
 }
 
 func (t *Talks) links() []string {
-	return slices.Sorted(slices.Values(each(t.s.Requirements, t.link)))
+	return slices.Sorted(slices.Values(terse.Each(t.s.Requirements, t.link)))
 }
 
 func (t *Talks) link(r model.Requirement) string {

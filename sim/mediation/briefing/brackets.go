@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -20,7 +21,7 @@ func (t *Talks) texts(f *family) (all []doc.Block) {
 	}
 	for _, p := range t.settled(f) {
 		if table := t.whole(f, p); len(table.Groups) > 0 {
-			headline := "The text" + only(!t.isSigned(p), " that would be adopted")
+			headline := "The text" + terse.Only(!t.isSigned(p), " that would be adopted")
 			all = append(all, t.headlineOn(p.title, headline)...)
 			all = append(all, table)
 		}
@@ -110,7 +111,7 @@ func (t *Talks) brackets(f *family) []doc.Block {
 			g.Title = doc.In(doc.Bold, a.Heading).And(doc.Below, "Somebody must concede")
 		}
 		for _, x := range all {
-			in := cmp.Or(letters(x.in), only(x.earlier, "an earlier version"), only(x.elsewhere, "another plan"), "in no draft")
+			in := cmp.Or(letters(x.in), terse.Only(x.earlier, "an earlier version"), terse.Only(x.elsewhere, "another plan"), "in no draft")
 			g.Rows = append(g.Rows, []doc.Text{doc.Wording(doc.Plain, "["+x.label+"]"), doc.In(doc.Muted, in), t.against(f, a, x.value)})
 		}
 		table.Groups = append(table.Groups, g)
@@ -130,7 +131,7 @@ func (t *Talks) brackets(f *family) []doc.Block {
 	}
 	above := titles(drafts)
 	if len(drafts) <= 2*mostColumns {
-		above = strings.Join(each(drafts, func(p *paper) string { return p.letter + ": " + p.title }), " · ")
+		above = strings.Join(terse.Each(drafts, func(p *paper) string { return p.letter + ": " + p.title }), " · ")
 	}
 	return append(t.headlineOn(above, headline), table)
 }

@@ -29,6 +29,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios/model"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -66,7 +67,7 @@ func Write(ctx context.Context, s *model.Scenario, o Options) (*Briefing, error)
 	d := t.document("Briefing for the mediator", "Confidential: contains every party’s limits", t.forMediator())
 	end := t.description()
 	if len(t.sources()) > shortSources {
-		end = append(end, heading("Sources", ""), doc.List(each(t.s.Sources, text.OneLine)))
+		end = append(end, heading("Sources", ""), doc.List(terse.Each(t.s.Sources, text.OneLine)))
 	}
 	if last := len(d.Parts) - 1; last > 0 {
 		d.Parts[last] = append(d.Parts[last], end...)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
@@ -177,7 +178,7 @@ func TestSince(t *testing.T) {
 		"Term 1 (Alliances) has the new value “Later”.",
 		"The answer then: No deal exists within these limits. Now: A deal exists within these limits.",
 	}
-	if got := each(changes, func(c Change) string { return c.Text }); !slices.Equal(got, want) {
+	if got := terse.Each(changes, func(c Change) string { return c.Text }); !slices.Equal(got, want) {
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
 	check(t, "the briefing", markdown(t, now, Options{Since: old}), "# What moved", "The answer then: **No deal exists within these limits.**", "is dropped.")

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -115,8 +116,8 @@ func (t *Talks) calendar(p *paper) []doc.Block {
 	table := Table{Head: []string{"What", "Who", "By when", "Waits for", "Verifies"}, widths: []int{32, 16, 22, 16, 14}}
 	for i, d := range all {
 		before := numbersOf(waitsFor(d, all), all)
-		others := filter(d.Requires, func(c terms.Condition) bool { return !needsStep(c) || t.s.PlanOfStep(c.Step) != p.plan.ID })
-		waits := append([]string{before}, each(others, t.w.Condition)...)
+		others := terse.Filter(d.Requires, func(c terms.Condition) bool { return !needsStep(c) || t.s.PlanOfStep(c.Step) != p.plan.ID })
+		waits := append([]string{before}, terse.Each(others, t.w.Condition)...)
 		cells := []Cell{t.cellOf(d.by), t.byWhen(d, before), {Text: strings.Join(filled(waits...), "; ")}, t.cellOf(verifiers(p, d))}
 		table.Rows = append(table.Rows, Row{Number: strconv.Itoa(i + 1), Title: d.title(), Cells: cells, style: doc.Bold})
 	}

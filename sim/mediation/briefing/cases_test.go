@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/simtest/grown"
 )
@@ -37,7 +38,7 @@ func TestSayLess(t *testing.T) {
 func talksOf(capitals, rule, rest string) string {
 	return "scenario: s\ncapitals: {envoy: {role: mediator}, " + capitals + "}\n" +
 		"terms: {guns: {title: 1. Guns, quantity: 0..100, step: 5}, watch: {title: 2. Watch, choice: [un, joint, none]}}\n" +
-		"procedures: {signing: {stages: [{members: [north, south" + only(strings.Contains(capitals, "isle"), ", isle") + "], window: 5d, rule: " + rule + "}]}}\n" + rest
+		"procedures: {signing: {stages: [{members: [north, south" + terse.Only(strings.Contains(capitals, "isle"), ", isle") + "], window: 5d, rule: " + rule + "}]}}\n" + rest
 }
 
 const (

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
-	"github.com/parley-sim/parley/sim/mediation/standing"
 	"github.com/parley-sim/parley/sim/text"
 )
 
@@ -42,14 +42,14 @@ func (q *question) nearest(d *feasible.Deal) {
 		Head: []string{"Term", "From", "To"}, widths: []int{28, 30, 42}}
 	for _, c := range d.AllChanges() {
 		a := q.article(c.Term)
-		was, to := a.Label(q.w, c.From), Cell{Text: q.to(c), Note: only(c.Untried, "in no draft"), style: doc.Bold}
-		line := Line{Text: a.Name() + ": " + to.Text + only(c.From != nil && !c.MayStay, ", instead of "+was) + only(c.Untried, " ("+to.Note+")"), Terms: []string{c.Term}}
+		was, to := a.Label(q.w, c.From), Cell{Text: q.to(c), Note: terse.Only(c.Untried, "in no draft"), style: doc.Bold}
+		line := Line{Text: a.Name() + ": " + to.Text + terse.Only(c.From != nil && !c.MayStay, ", instead of "+was) + terse.Only(c.Untried, " ("+to.Note+")"), Terms: []string{c.Term}}
 		table.Rows = append(table.Rows, Row{Term: c.Term, Number: a.Number, Title: a.Heading, Cells: []Cell{{Text: was}, to}, line: line})
 	}
 	q.Tables = append(q.Tables, table)
 	q.Offers = append(q.Offers, Offer{Text: "The nearest deal", Set: q.changesTo(d.Text), inTable: true})
 	if d.Tied == nil {
-		q.say(text.UpperFirst(q.named(from)) + " could pass with the " + standing.Plural(n, "change", "changes") + " below.")
+		q.say(text.UpperFirst(q.named(from)) + " could pass with the " + terse.Plural(n, "change", "changes") + " below.")
 	} else {
 		q.say("Several deals are equally close to " + q.named(from) + ". All their values are listed below, " +
 			"but not every combination passes.")
@@ -59,13 +59,13 @@ func (q *question) nearest(d *feasible.Deal) {
 }
 
 func distance(d *feasible.Deal) string {
-	return only(!d.Fewest && len(d.Changes) > 1, "at most ") + counted(len(d.Changes), "change")
+	return terse.Only(!d.Fewest && len(d.Changes) > 1, "at most ") + counted(len(d.Changes), "change")
 }
 
 // hint tells the user of the workbench that one press is enough for a deal, which can be nil.
 func (q *question) hint(d *feasible.Deal) {
 	isOnePress := d != nil && len(d.Changes) == 1 && d.Changes[0].To != nil && d.Refusing == nil
-	q.say(only(q.shown != nil && isOnePress && q.supposed == nil && !q.s.Bargains(), "Click a value with ✓ to try it."))
+	q.say(terse.Only(q.shown != nil && isOnePress && q.supposed == nil && !q.s.Bargains(), "Click a value with ✓ to try it."))
 }
 
 // notKnown answers if each deal only steps around an objection.
@@ -76,7 +76,7 @@ func (q *question) notKnown() {
 			who, numbers := d.Evades()
 			why := "an objection stands against " + q.named(p) + " as a whole, and cites no term."
 			if numbers != nil {
-				why = "an objection to a number of " + q.articles(numbers...) + only(len(q.drafts) > 1,
+				why = "an objection to a number of " + q.articles(numbers...) + terse.Only(len(q.drafts) > 1,
 					" in "+q.named(p)) + " says nothing about other numbers."
 			}
 			q.say("Ask " + q.amid(who...) + ": " + why)
@@ -100,7 +100,7 @@ func (q *question) withoutDraft(p *feasible.Prospect) {
 			table.Note = "a combination of them can still fail"
 		}
 	}
-	table.Rows[0].intro = table.Title + only(table.Note != "", " ("+table.Note+")") + ":"
+	table.Rows[0].intro = table.Title + terse.Only(table.Note != "", " ("+table.Note+")") + ":"
 	q.Tables = append(q.Tables, table)
 	q.restsOnParties(d, q.supposed)
 }
@@ -119,9 +119,9 @@ func (q *question) eachPaper() {
 		if d := q.dealFrom(p); d != nil {
 			blank, supposed = append(blank, d.Grounds().Blank...), append(supposed, countedOn(d, q.supposed)...)
 		}
-		words := "What would have to change in " + q.named(p) + ": " + changes.Text + only(changes.Note != "", " ("+changes.Note+")") + "."
-		line := Line{Text: words + only(ask != nil, " Ask "+q.parties(ask)+"."), Capitals: ask}
-		table.Rows = append(table.Rows, Row{Title: p.title, Cells: []Cell{changes, {Text: text.UpperFirst(only(ask != nil, q.parties(ask)))}}, line: line})
+		words := "What would have to change in " + q.named(p) + ": " + changes.Text + terse.Only(changes.Note != "", " ("+changes.Note+")") + "."
+		line := Line{Text: words + terse.Only(ask != nil, " Ask "+q.parties(ask)+"."), Capitals: ask}
+		table.Rows = append(table.Rows, Row{Title: p.title, Cells: []Cell{changes, {Text: text.UpperFirst(terse.Only(ask != nil, q.parties(ask)))}}, line: line})
 	}
 	table.tidy(nil)
 	q.Tables = append(q.Tables, table)
@@ -140,12 +140,12 @@ func (q *question) changesIn(p *paper) Cell {
 	case d == nil:
 		return Cell{Text: "not known"}
 	}
-	outside := only(d.Refusing != nil, q.opposition(d))
+	outside := terse.Only(d.Refusing != nil, q.opposition(d))
 	if len(d.Changes) == 0 {
-		return Cell{Text: "nothing", Note: strings.Join(filled(only(q.wouldBeAdopted(p), "it would be adopted"), outside), "; ")}
+		return Cell{Text: "nothing", Note: strings.Join(filled(terse.Only(q.wouldBeAdopted(p), "it would be adopted"), outside), "; ")}
 	}
 	notes := filled(distance(d),
-		only(d.Tied != nil, "other deals are equally close, but not every mix of these values passes"), outside)
+		terse.Only(d.Tied != nil, "other deals are equally close, but not every mix of these values passes"), outside)
 	cell := Cell{Text: q.listed(d.AllChanges()), Note: strings.Join(notes, "; ")}
 	if p == q.shown {
 		cell.Set = q.changesTo(d.Text)
@@ -176,7 +176,7 @@ func (q *question) whomToAsk(p *paper) []string {
 
 // listed writes some changes, each with its article.
 func (q *question) listed(changes []feasible.Change) string {
-	parts := each(changes, func(c feasible.Change) string { return q.titled(c.Term) + ": " + q.to(c) })
+	parts := terse.Each(changes, func(c feasible.Change) string { return q.titled(c.Term) + ": " + q.to(c) })
 	if len(parts) > mostItems+1 {
 		parts = append(parts[:mostItems], "and "+counted(len(parts)-mostItems, "more term"))
 	}
@@ -192,7 +192,7 @@ func (q *question) to(c feasible.Change) string {
 		return q.article(c.Term).Label(q.w, c.To)
 	}
 	a := q.article(c.Term)
-	return cmp.Or(a.Either(q.w, c.Either), "left out") + only(c.MayStay, ", or keep "+a.Label(q.w, c.From))
+	return cmp.Or(a.Either(q.w, c.Either), "left out") + terse.Only(c.MayStay, ", or keep "+a.Label(q.w, c.From))
 }
 
 // evades reports whether a change only steps around an objection to a number.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
 	"github.com/parley-sim/parley/sim/mediation/matrix"
 	"github.com/parley-sim/parley/sim/mediation/standing"
@@ -29,8 +30,8 @@ func (t *Talks) couldPass(f *family) Answer {
 	q.answer(t.prospectOf(f))
 	for _, p := range f.papers {
 		if !slices.Contains(q.drafts, p) && t.wouldBeAdopted(p) && !t.inWords(f) {
-			q.say(text.UpperFirst(t.named(p)) + only(p.from == nil, ", a private draft,") + " would be adopted." +
-				only(p.from != nil, " That is not a forecast."))
+			q.say(text.UpperFirst(t.named(p)) + terse.Only(p.from == nil, ", a private draft,") + " would be adopted." +
+				terse.Only(p.from != nil, " That is not a forecast."))
 		}
 	}
 	return q.Answer
@@ -52,7 +53,7 @@ func (t *Talks) about(p *paper) (*question, *feasible.Prospect) {
 func (q *question) answer(found *feasible.Prospect) {
 	p, first, several := found.Supposed(), q.drafts[0], len(q.drafts) > 1
 	q.supposed = blocked(found)
-	q.unwilling = each(filter(found.Blocked, func(x feasible.Stand) bool { return !x.Scripted }), func(x feasible.Stand) string { return x.Capital })
+	q.unwilling = terse.Each(terse.Filter(found.Blocked, func(x feasible.Stand) bool { return !x.Scripted }), func(x feasible.Stand) string { return x.Capital })
 	switch {
 	case q.inWords(q.family):
 		q.compareWords()
@@ -80,7 +81,7 @@ func (q *question) answer(found *feasible.Prospect) {
 
 // blocked returns the parties whose consent a search supposes.
 func blocked(found *feasible.Prospect) []string {
-	return each(found.Blocked, func(x feasible.Stand) string { return x.Capital })
+	return terse.Each(found.Blocked, func(x feasible.Stand) string { return x.Capital })
 }
 
 // isPosition reports whether a party with a vote stands behind a paper, or wrote its last version.
@@ -102,14 +103,14 @@ func (t *Talks) onlyDiffer(f *family) bool {
 func (q *question) differ(n int) {
 	of := len(q.matrixOf(q.family).Articles)
 	words := fmt.Sprintf("The plans differ on %d of %s.", n, text.Count(of, "term"))
-	q.headline(onlyDiffer, text.Unsure, words+only(!q.hasUnread(), " No limit is recorded."), n, of)
+	q.headline(onlyDiffer, text.Unsure, words+terse.Only(!q.hasUnread(), " No limit is recorded."), n, of)
 	q.say("A plan says what a party asks for, not what it would refuse.")
 }
 
 // wouldPass answers for the only paper, if it would be adopted.
 func (q *question) wouldPass(p *paper) {
 	q.headline(wouldBeAdopted, text.Good, text.UpperFirst(q.named(p))+" would be adopted.")
-	q.say(only(p.from != nil, "It is not a forecast."))
+	q.say(terse.Only(p.from != nil, "It is not a forecast."))
 	if failed := wording.FailedRequirement(p.view, q.book.State.Plans()); failed != nil {
 		q.Headline = text.UpperFirst(q.named(p)) + " would be adopted, but could not enter into force."
 		q.say("It requires " + q.w.Plan(failed.ID) + ".")
@@ -124,7 +125,7 @@ func (q *question) passes(d *feasible.Deal) {
 	case unwilling != nil:
 		q.headline(needsConsent, text.Unsure, text.UpperFirst(name)+" would not pass.")
 		q.say("With the consent of " + q.parties(unwilling) + ", it could.")
-		supposed = filter(supposed, func(id string) bool { return !slices.Contains(unwilling, id) })
+		supposed = terse.Filter(supposed, func(id string) bool { return !slices.Contains(unwilling, id) })
 	case d.Refusing == nil:
 		q.headline(passes, text.Unsure, "No known limit rules out "+name+".")
 	default:
@@ -135,14 +136,14 @@ func (q *question) passes(d *feasible.Deal) {
 
 // restsOnParties says who would refuse a deal, whom to ask, and what it leaves out.
 func (q *question) restsOnParties(d *feasible.Deal, supposed []string) {
-	q.say(only(d.Refusing != nil, "It is "+q.opposition(d)+", whose consent it does not need."))
+	q.say(terse.Only(d.Refusing != nil, "It is "+q.opposition(d)+", whose consent it does not need."))
 	g, notKnown := d.Grounds(), ": this deal is not known to suit "
 	if q.drafts[0].unwritten {
 		notKnown = ": no such deal is known to suit "
 	}
-	q.say(only(g.Ask != nil, "Ask "+q.parties(g.Ask)+notKnown+standing.Plural(len(g.Ask), "it.", "them.")))
-	q.say(only(g.IfOnly != nil, "The consent of "+q.parties(g.IfOnly)+" has a condition."))
-	q.suppose(filter(countedOn(d, supposed), func(id string) bool { return !slices.Contains(g.Ask, id) && !slices.Contains(g.IfOnly, id) }), g.Blank)
+	q.say(terse.Only(g.Ask != nil, "Ask "+q.parties(g.Ask)+notKnown+terse.Plural(len(g.Ask), "it.", "them.")))
+	q.say(terse.Only(g.IfOnly != nil, "The consent of "+q.parties(g.IfOnly)+" has a condition."))
+	q.suppose(terse.Filter(countedOn(d, supposed), func(id string) bool { return !slices.Contains(g.Ask, id) && !slices.Contains(g.IfOnly, id) }), g.Blank)
 	var missing []string
 	for _, a := range q.matrixOf(q.family).Articles {
 		inDraft := slices.ContainsFunc(q.family.drafts(), func(p *paper) bool { return feasible.ValueIn(p.text, a.ID) != nil })
@@ -150,12 +151,12 @@ func (q *question) restsOnParties(d *feasible.Deal, supposed []string) {
 			missing = append(missing, a.ID)
 		}
 	}
-	q.say(only(missing != nil, "It leaves out "+q.articles(missing...)+"."))
+	q.say(terse.Only(missing != nil, "It leaves out "+q.articles(missing...)+"."))
 }
 
 // countedOn returns those of some parties that a deal does not pass against.
 func countedOn(d *feasible.Deal, parties []string) []string {
-	return filter(parties, func(id string) bool { return d.Tied != nil || !slices.Contains(d.Refusing, id) })
+	return terse.Filter(parties, func(id string) bool { return d.Tied != nil || !slices.Contains(d.Refusing, id) })
 }
 
 // opposition says who refuses a deal. A party without a policy has no limits, so its objection is not called one.
@@ -173,15 +174,15 @@ func (q *question) opposition(d *feasible.Deal) string {
 // outvoted names the parties that refuse a deal. If that depends on the text, it counts them.
 func (q *question) outvoted(d *feasible.Deal) string {
 	if d.Tied != nil {
-		return standing.Number(len(d.Refusing)) + standing.Plural(len(d.Refusing), " party", " parties")
+		return standing.Number(len(d.Refusing)) + terse.Plural(len(d.Refusing), " party", " parties")
 	}
 	return q.parties(d.Refusing)
 }
 
 // suppose names the parties whose consent an answer supposes, and those of which nothing is recorded.
 func (q *question) suppose(supposed, blank []string) {
-	q.say(only(supposed != nil, "This assumes consent from "+q.parties(supposed)+"."),
-		only(blank != nil, "Nothing is recorded about what "+q.parties(blank)+" would take."))
+	q.say(terse.Only(supposed != nil, "This assumes consent from "+q.parties(supposed)+"."),
+		terse.Only(blank != nil, "Nothing is recorded about what "+q.parties(blank)+" would take."))
 }
 
 // parties names parties inside a sentence, and counts them if they are very many.

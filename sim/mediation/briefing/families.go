@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
 	"github.com/parley-sim/parley/sim/mediation/matrix"
@@ -28,7 +29,7 @@ func (t *Talks) families() []*family {
 	if t.grouped != nil {
 		return t.grouped
 	}
-	signed := filter(t.papers, t.isSigned)
+	signed := terse.Filter(t.papers, t.isSigned)
 	// The longest paper founds a family, so that one on a few of its articles finds it.
 	for _, p := range slices.SortedStableFunc(slices.Values(t.papers), longestFirst) {
 		round := count(signed, func(x *paper) bool {
@@ -82,10 +83,10 @@ func (t *Talks) familyOf(p *paper) *family {
 // any, the working texts. One that nobody wrote is the last resort.
 func (f *family) drafts() []*paper {
 	if f.tabled == nil {
-		f.tabled = filter(f.papers, func(p *paper) bool { return !p.isTried() })
+		f.tabled = terse.Filter(f.papers, func(p *paper) bool { return !p.isTried() })
 	}
 	if f.tabled == nil {
-		f.tabled = filter(f.written(), func(p *paper) bool { return p.from == nil })
+		f.tabled = terse.Filter(f.written(), func(p *paper) bool { return p.from == nil })
 	}
 	if f.tabled == nil {
 		f.tabled = f.papers[:1]
@@ -95,7 +96,7 @@ func (f *family) drafts() []*paper {
 
 // written returns the papers that a briefing shows.
 func (f *family) written() []*paper {
-	return filter(f.papers, func(p *paper) bool { return !p.unwritten })
+	return terse.Filter(f.papers, func(p *paper) bool { return !p.unwritten })
 }
 
 // hasDraft reports whether somebody wrote a text from which the search starts.
@@ -104,7 +105,7 @@ func (f *family) hasDraft() bool { return !f.drafts()[0].unwritten }
 // starts returns the drafts of which a deal can be made. One on a few of the articles is none.
 func (f *family) starts() []*paper {
 	longest := slices.MinFunc(f.drafts(), longestFirst).text
-	return filter(f.drafts(), func(p *paper) bool { return len(p.text) == len(longest) || matrix.AreRivals(p.text, longest) })
+	return terse.Filter(f.drafts(), func(p *paper) bool { return len(p.text) == len(longest) || matrix.AreRivals(p.text, longest) })
 }
 
 // isOpen reports whether it makes sense to ask what could pass: there is a text, and none is signed.
@@ -114,18 +115,18 @@ func (t *Talks) isOpen(f *family) bool {
 
 // openPapers returns the papers of the families that are open.
 func (t *Talks) openPapers() []*paper {
-	return filter(t.papers, func(p *paper) bool { return t.isOpen(t.familyOf(p)) })
+	return terse.Filter(t.papers, func(p *paper) bool { return t.isOpen(t.familyOf(p)) })
 }
 
 // settled returns the drafts that need no brackets: they are signed, or would be adopted.
 func (t *Talks) settled(f *family) []*paper {
-	if signed := filter(f.drafts(), t.isSigned); signed != nil {
+	if signed := terse.Filter(f.drafts(), t.isSigned); signed != nil {
 		return signed
 	}
 	if t.inWords(f) {
 		return nil
 	}
-	return filter(f.starts(), t.wouldBeAdopted)
+	return terse.Filter(f.starts(), t.wouldBeAdopted)
 }
 
 // wouldBeAdopted reports whether the run adopts a paper, and enough is recorded of the parties that
@@ -149,8 +150,8 @@ func (t *Talks) hasLimits(f *family) bool {
 // matrixOf returns the articles and the parties of a family.
 func (t *Talks) matrixOf(f *family) *matrix.Table {
 	if f.table == nil {
-		texts := each(f.drafts(), func(p *paper) []terms.Setting { return p.text })
-		procedures := each(f.drafts(), func(p *paper) string { return p.plan.Draft.Procedure })
+		texts := terse.Each(f.drafts(), func(p *paper) []terms.Setting { return p.text })
+		procedures := terse.Each(f.drafts(), func(p *paper) string { return p.plan.Draft.Procedure })
 		f.table = matrix.ForProcedures(t.known.WithCited(), slices.Compact(procedures), texts...)
 		f.table.Known = t.known
 	}
@@ -160,7 +161,7 @@ func (t *Talks) matrixOf(f *family) *matrix.Table {
 // prospectOf returns whether the parties can agree on one of a family's drafts, with changes.
 func (t *Talks) prospectOf(f *family) *feasible.Prospect {
 	if f.prospect == nil {
-		f.prospect = t.search().Find(each(f.starts(), t.draft)...)
+		f.prospect = t.search().Find(terse.Each(f.starts(), t.draft)...)
 	}
 	return f.prospect
 }
@@ -180,5 +181,5 @@ func titles(papers []*paper) string {
 	if len(papers) > mostColumns {
 		return text.UpperFirst(counted(len(papers), "plan"))
 	}
-	return strings.Join(each(papers, func(p *paper) string { return p.title }), " · ")
+	return strings.Join(terse.Each(papers, func(p *paper) string { return p.title }), " · ")
 }

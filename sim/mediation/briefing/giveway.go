@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
 	"github.com/parley-sim/parley/sim/mediation/standing"
@@ -26,7 +27,7 @@ func (q *question) noDeal(p *feasible.Prospect) {
 	if p.Ways == nil {
 		return
 	}
-	q.say(only(p.WithoutUnsure, "A deal would exist without the unsure limits."))
+	q.say(terse.Only(p.WithoutUnsure, "A deal would exist without the unsure limits."))
 	q.suppose(q.supposed, p.Ways[0].Grounds().Blank)
 	table := Table{Title: "Who must concede", Alarm: true, Head: []string{"Term", "Who concedes", "Would have to accept"},
 		widths: []int{28, 29, 43}}
@@ -48,7 +49,7 @@ func (q *question) noDeal(p *feasible.Prospect) {
 func (q *question) whatItTakes(p *feasible.Prospect) string {
 	switch {
 	case p.Ways != nil:
-		return "A deal needs " + only(!p.Proved && p.Count > 1, "at most ") + counted(p.Count, "concession") + "."
+		return "A deal needs " + terse.Only(!p.Proved && p.Count > 1, "at most ") + counted(p.Count, "concession") + "."
 	case p.LeftOut != nil:
 		return "The only deals found that could pass leave out a term."
 	case !p.Fewest:
@@ -64,15 +65,15 @@ func (q *question) clash(c feasible.Clash, isOnly bool) (rows []Row) {
 	head := Row{Title: "The points", line: Line{Text: "On points"}}
 	if len(c.Terms) > 0 {
 		a := q.article(c.Terms[0])
-		head = Row{Term: a.ID, Number: a.Number, Title: a.Heading, line: Line{Text: "On " + some(each(c.Terms, func(id string) string { return text.Quoted(q.titled(id)) }), "and")}}
+		head = Row{Term: a.ID, Number: a.Number, Title: a.Heading, line: Line{Text: "On " + some(terse.Each(c.Terms, func(id string) string { return text.Quoted(q.titled(id)) }), "and")}}
 	}
 	if len(c.Terms) > 1 {
-		head.Number, head.Title = "", some(each(c.Terms, q.titled), "and")
+		head.Number, head.Title = "", some(terse.Each(c.Terms, q.titled), "and")
 	}
 	notes := filled(q.gap(c))
 	if c.MoreRows > 0 {
 		notes = append(notes, text.UpperFirst(counted(c.MoreRows, "other deal"))+" that would settle it "+
-			standing.Plural(c.MoreRows, "was", "were")+" found.")
+			terse.Plural(c.MoreRows, "was", "were")+" found.")
 	}
 	head.Note = strings.Join(notes, " ")
 	for i, r := range c.Rows {
@@ -82,11 +83,11 @@ func (q *question) clash(c feasible.Clash, isOnly bool) (rows []Row) {
 		}
 		who, what := q.whoGivesWay(r), q.opens(c, r, isOnly)
 		row.Cells = []Cell{who, what}
-		row.line = Line{Text: "If " + who.amid + " conceded: " + what.Text + only(who.Note != "", " ("+who.Note+")"),
+		row.line = Line{Text: "If " + who.amid + " conceded: " + what.Text + terse.Only(who.Note != "", " ("+who.Note+")"),
 			Capitals: slices.Concat(r.Must, r.Among), Terms: c.Terms}
 		if i == 0 {
-			row.intro = head.line.Text + standing.Plural(len(c.Rows), ", the following concession is needed.",
-				", one of these concessions is needed.") + only(head.Note != "", " "+head.Note)
+			row.intro = head.line.Text + terse.Plural(len(c.Rows), ", the following concession is needed.",
+				", one of these concessions is needed.") + terse.Only(head.Note != "", " "+head.Note)
 		}
 		rows = append(rows, row)
 	}
@@ -99,7 +100,7 @@ func (q *question) gap(c feasible.Clash) string {
 		return ""
 	}
 	a := q.article(c.Terms[0])
-	return "The gap: " + a.Bare().Label(q.w, &c.Gap.Low) + " to " + a.Label(q.w, &c.Gap.High) + "." + only(c.Gap.Room, " Both could move into it.")
+	return "The gap: " + a.Bare().Label(q.w, &c.Gap.Low) + " to " + a.Label(q.w, &c.Gap.High) + "." + terse.Only(c.Gap.Room, " Both could move into it.")
 }
 
 // titled names an article by its number and its title: "4 Fordow".
@@ -111,18 +112,18 @@ func (q *question) titled(term string) string {
 // whoGivesWay writes the parties of a row: "Ash and any two of Elm, Fir and Oak".
 func (q *question) whoGivesWay(r feasible.Row) Cell {
 	var notes []string
-	names := each(q.alphabetical(r.Must), func(id string) string {
-		own := filter(r.Limits, func(l feasible.Limit) bool { return l.Capital == id })
+	names := terse.Each(q.alphabetical(r.Must), func(id string) string {
+		own := terse.Filter(r.Limits, func(l feasible.Limit) bool { return l.Capital == id })
 		for _, l := range own {
 			if l.Kind == feasible.WalkAway {
-				alone := only(len(r.Must) == 1 && r.Among == nil, ", if no other party lowers its own")
+				alone := terse.Only(len(r.Must) == 1 && r.Among == nil, ", if no other party lowers its own")
 				notes = append(notes, q.w.WhoseAmid(id)+" walk-away would have to fall from "+l.From.String()+" to "+
 					l.To.String()+alone)
 			} else if q.known.IsSaid(l) {
 				notes = append(notes, q.amid(id)+" objected to "+q.objectedTo(id, r)+" at the table")
 			}
 		}
-		return q.amid(id) + only(count(own, func(l feasible.Limit) bool { return l.Unsure }) == len(own), " (unsure)")
+		return q.amid(id) + terse.Only(count(own, func(l feasible.Limit) bool { return l.Unsure }) == len(own), " (unsure)")
 	})
 	if r.Any > 0 {
 		names = append(names, "any "+standing.Number(r.Any)+" of "+q.amid(r.Among...))
@@ -170,7 +171,7 @@ func (q *question) onePackage(way *feasible.Way) Offer {
 	var parts []string
 	for _, id := range feasible.Yielding(way.Limits) {
 		var on []string
-		own := filter(way.Limits, func(l feasible.Limit) bool { return l.Capital == id })
+		own := terse.Filter(way.Limits, func(l feasible.Limit) bool { return l.Capital == id })
 		for _, a := range q.s.Charter.Terms {
 			if slices.ContainsFunc(own, func(l feasible.Limit) bool { return l.IsAbout(a.ID) }) {
 				on = append(on, q.articles(a.ID))

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	accounts "github.com/parley-sim/parley/sim/explain/account"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
@@ -113,7 +114,7 @@ func (t *Talks) isSignedAndNotOver(p *paper) bool {
 func troubles(x *terms.Agreement) (all []string) {
 	add := func(n int, one, many string) {
 		if n > 0 {
-			all = append(all, standing.Plural(n, one, many))
+			all = append(all, terse.Plural(n, one, many))
 		}
 	}
 	reports := func(is terms.ReportStatus) int {
@@ -175,7 +176,7 @@ var fates = map[string][2]string{
 // outcome returns sentences on how a plan ended.
 func (a *account) outcome() []string {
 	v, w := &a.view, a.book.Words
-	tabled := only(a.paper.by != "", "Proposed by "+a.amid(filled(a.paper.by)...)+" on "+w.Date(a.paper.byAt)+".")
+	tabled := terse.Only(a.paper.by != "", "Proposed by "+a.amid(filled(a.paper.by)...)+" on "+w.Date(a.paper.byAt)+".")
 	if rounds := a.rounds(a.alone); a.hasSeveralPlans() && rounds != "" && rounds == a.rounds(a.Talks.book) {
 		tabled = rounds
 	}
@@ -204,9 +205,9 @@ func (a *account) outcome() []string {
 		return filled(tabled, text.UpperFirst(string(v.Outcome))+" on "+w.Date(v.DecidedAt)+".")
 	}
 	x := v.Agreement
-	all := filled(tabled, "Adopted on "+w.Date(v.DecidedAt)+".", only(x.Since != 0 && w.Day(x.Since) > w.Day(v.DecidedAt), "It entered into force on "+w.Date(x.Since)+"."))
+	all := filled(tabled, "Adopted on "+w.Date(v.DecidedAt)+".", terse.Only(x.Since != 0 && w.Day(x.Since) > w.Day(v.DecidedAt), "It entered into force on "+w.Date(x.Since)+"."))
 	if x.Facts.FirstDay != 0 {
-		all = append(all, "It could not start as scheduled on "+w.When(x.Facts.FirstDay)+only(x.Since != 0,
+		all = append(all, "It could not start as scheduled on "+w.When(x.Facts.FirstDay)+terse.Only(x.Since != 0,
 			", and started on "+w.When(x.Since))+".")
 	}
 	if failed := wording.FailedRequirement(v, a.book.State.Plans()); failed != nil {
@@ -227,7 +228,7 @@ func (a *account) rounds(book *standing.Book) string {
 	for i := range book.Record {
 		entry := &book.Record[i]
 		if m := &entry.Move; m.Verb == terms.VerbPropose && m.Plan == a.view.ID && !entry.Result.Refused {
-			again := only(proposals != nil, " again")
+			again := terse.Only(proposals != nil, " again")
 			proposals = append(proposals, "Proposed"+again+" by "+a.amid(m.Capital)+" on "+book.Words.Date(m.Time)+".")
 		}
 		for _, e := range entry.Result.Events {
@@ -252,8 +253,8 @@ func (t *Talks) hasSeveralPlans() bool {
 
 // requires says on what the entry into force of a plan depends, or returns "".
 func (a *account) requires() string {
-	conditions := each(a.paper.plan.Draft.Requires, a.w.Condition)
-	return only(conditions != nil, "Its terms require that "+text.Join(conditions, "and")+".")
+	conditions := terse.Each(a.paper.plan.Draft.Requires, a.w.Condition)
+	return terse.Only(conditions != nil, "Its terms require that "+text.Join(conditions, "and")+".")
 }
 
 // exits says who has left an agreement that goes on, or has given notice.

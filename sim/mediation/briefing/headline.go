@@ -3,6 +3,7 @@ package briefing
 import (
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/standing"
@@ -15,7 +16,7 @@ import (
 func (t *Talks) overall() (Answer, *family) {
 	var a Answer
 	var main *family
-	all, signed := t.families(), filter(t.papers, t.isSigned)
+	all, signed := t.families(), terse.Filter(t.papers, t.isSigned)
 	if signed == nil && len(all) == 1 && t.isOpen(all[0]) && !t.isVotedOn(all[0]) {
 		a, main = t.couldPass(all[0]), all[0]
 	}
@@ -26,7 +27,7 @@ func (t *Talks) overall() (Answer, *family) {
 		return a, main
 	}
 	a.gist.outcomes = t.outcomes()
-	papers := filter(t.papers, func(p *paper) bool { return p.from == nil && (!p.plan.Working || p.holder != "") })
+	papers := terse.Filter(t.papers, func(p *paper) bool { return p.from == nil && (!p.plan.Working || p.holder != "") })
 	switch {
 	case signed != nil:
 		a.Headline = t.adopted(signed)
@@ -36,7 +37,7 @@ func (t *Talks) overall() (Answer, *family) {
 		a.Headline = t.vote(t.current(papers[0].plan.ID))
 	default: // all but one at most are assumed positions
 		a.Headline = nonePassed(len(papers))
-		a.say(only(t.book != t.alone, onlyMadeMoves))
+		a.say(terse.Only(t.book != t.alone, onlyMadeMoves))
 	}
 	return a, nil
 }
@@ -81,8 +82,8 @@ func (t *Talks) adopted(signed []*paper) string {
 		x := viewIn(t.alone, p.plan.ID).Agreement
 		return map[terms.Status]int{terms.InForce: 4, terms.Awaiting: 2}[x.Status] + min(len(troubles(x)), 1)
 	}
-	highest := slices.Max(each(signed, rank))
-	if first := filter(signed, func(p *paper) bool { return rank(p) == highest }); len(first) == 1 {
+	highest := slices.Max(terse.Each(signed, rank))
+	if first := terse.Filter(signed, func(p *paper) bool { return rank(p) == highest }); len(first) == 1 {
 		return t.accountOf(first[0]).headline()
 	}
 	haveEnded := !slices.ContainsFunc(signed, t.isSignedAndNotOver)
@@ -90,5 +91,5 @@ func (t *Talks) adopted(signed []*paper) string {
 	if all := count(t.s.Plans, func(p model.Plan) bool { return !p.Working }); all > len(signed) {
 		which = standing.Number(len(signed)) + " of " + standing.Number(all)
 	}
-	return text.UpperFirst(which) + " plans were adopted" + only(haveEnded, ", and have ended") + "."
+	return text.UpperFirst(which) + " plans were adopted" + terse.Only(haveEnded, ", and have ended") + "."
 }

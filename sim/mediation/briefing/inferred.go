@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -20,7 +21,7 @@ func (t *Talks) triedValues() string {
 	if !t.s.InfersTerms || t.reader != "" {
 		return ""
 	}
-	tried := filled(each(t.s.Charter.Terms, valuesOf)...)
+	tried := filled(terse.Each(t.s.Charter.Terms, valuesOf)...)
 	if len(tried) == 0 {
 		return ""
 	}
@@ -34,10 +35,10 @@ func valuesOf(t terms.Term) string {
 	case terms.KindFlag:
 		return ""
 	case terms.KindQuantity:
-		span := scenarios.WriteNumber(t.Min) + only(t.Max > t.Min, " to "+scenarios.WriteNumber(t.Max))
+		span := scenarios.WriteNumber(t.Min) + terse.Only(t.Max > t.Min, " to "+scenarios.WriteNumber(t.Max))
 		values = []string{strings.TrimSpace(span + " " + t.Unit)}
 	case terms.KindDuration:
-		values = each(t.Durations, terms.Duration.Words)
+		values = terse.Each(t.Durations, terms.Duration.Words)
 	case terms.KindSet:
 		values = t.Members
 	default:
@@ -66,10 +67,10 @@ func (t *Talks) triedInDispute(failed []Remedy) (note, example string) {
 	if disputed == nil {
 		return "", ""
 	}
-	note = "For the terms in dispute, only the values in the file were tried (" + strings.Join(each(disputed, valuesOf), "; ") + ")."
+	note = "For the terms in dispute, only the values in the file were tried (" + strings.Join(terse.Each(disputed, valuesOf), "; ") + ")."
 	if !slices.ContainsFunc(disputed, func(x terms.Term) bool { return len(x.Options) != 1 }) {
-		names := some(each(disputed, func(x terms.Term) string { return x.Name() }), "and")
-		note = "No compromise was tried, because the file has only one value for " + only(len(disputed) > 1, "each of ") + names + "."
+		names := some(terse.Each(disputed, func(x terms.Term) string { return x.Name() }), "and")
+		note = "No compromise was tried, because the file has only one value for " + terse.Only(len(disputed) > 1, "each of ") + names + "."
 	}
 	return wording.Clean(note + " To try another value, add a private draft with that value to the file's plans, as in"), example
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -118,7 +119,7 @@ func checkConduct(t *testing.T, a *account, v *terms.PlanView, page string) {
 			got = append(got, fmt.Sprint(d.ID, id, d.is() == done))
 		}
 	}
-	for _, x := range filter(a.reported(), func(x accusation) bool { return x.refused == nil }) {
+	for _, x := range terse.Filter(a.reported(), func(x accusation) bool { return x.refused == nil }) {
 		got = append(got, fmt.Sprint(x.Text, x.Against, x.Is == terms.ReportFound))
 		if !strings.Contains(page, x.Text) {
 			t.Errorf("%s: the briefing lacks %+v\n%s", v.ID, x, page)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -23,7 +24,7 @@ func (t *Talks) inWords(f *family) bool {
 // compareWords answers for positions in words: on how many issues they differ, and where red lines collide.
 func (q *question) compareWords() {
 	m, colliding := q.matrixOf(q.family), q.clashing(q.family)
-	collisions := filter(m.Articles, func(a *matrix.Article) bool { return colliding[a.ID] })
+	collisions := terse.Filter(m.Articles, func(a *matrix.Article) bool { return colliding[a.ID] })
 	n := count(m.Articles, func(a *matrix.Article) bool { return colliding[a.ID] || q.partiesDiffer(a) })
 	if !q.hasLimits(q.family) {
 		q.differ(n)
@@ -31,7 +32,7 @@ func (q *question) compareWords() {
 	}
 	look, words := text.Unsure, fmt.Sprintf("The parties differ on %d of %s.", n, text.Count(len(m.Articles), "issue"))
 	if collisions == nil {
-		words += only(!q.hasUnread(), " No two red lines collide.")
+		words += terse.Only(!q.hasUnread(), " No two red lines collide.")
 	} else {
 		look, words = text.Bad, words+" Red lines collide on "+standing.Number(len(collisions))+"."
 		q.Tables = append(q.Tables, q.collisions(collisions))
@@ -39,7 +40,7 @@ func (q *question) compareWords() {
 	q.headline(inWords, look, words, n, len(m.Articles), len(collisions))
 	for _, p := range q.drafts { // a mediator's draft is judged as it is, and nothing is made of it
 		isFree := !slices.ContainsFunc(m.Parties, func(id string) bool { return q.expected(id, p.text).Refuses() })
-		q.say(only(isFree && !q.isPosition(p), "No known limit rules out "+q.named(p)+"."))
+		q.say(terse.Only(isFree && !q.isPosition(p), "No known limit rules out "+q.named(p)+"."))
 	}
 }
 
@@ -47,7 +48,7 @@ func (q *question) compareWords() {
 // party refuses the value of one. An empty cell differs from nothing.
 func (q *question) partiesDiffer(a *matrix.Article) bool {
 	var seen *terms.Value
-	for _, p := range filter(q.family.drafts(), q.isPosition) {
+	for _, p := range terse.Filter(q.family.drafts(), q.isPosition) {
 		v := feasible.ValueIn(p.text, a.ID)
 		if v == nil {
 			continue
@@ -71,11 +72,11 @@ func (q *question) collisions(articles []*matrix.Article) Table {
 		}
 		row.intro = strings.TrimSpace("On " + text.Quoted(q.titled(a.ID)) + ", red lines collide. " + row.Note)
 		for _, id := range q.matrixOf(q.family).Parties {
-			own := filter(feasible.LimitsOf(limits, func(x string) bool { return x == id }), func(l feasible.Limit) bool { return l.Capital == id && l.IsAbout(a.ID) })
+			own := terse.Filter(feasible.LimitsOf(limits, func(x string) bool { return x == id }), func(l feasible.Limit) bool { return l.Capital == id && l.IsAbout(a.ID) })
 			if own == nil {
 				continue
 			}
-			who := q.w.Name(id) + only(count(own, func(l feasible.Limit) bool { return l.Unsure }) == len(own), " (unsure)")
+			who := q.w.Name(id) + terse.Only(count(own, func(l feasible.Limit) bool { return l.Unsure }) == len(own), " (unsure)")
 			what := strings.Join(q.limitsOn(feasible.PartyOf(limits, id).Policy, a), ". ")
 			row.Cells, row.line = []Cell{{Text: who}, {Text: what}}, Line{Text: who + ": " + what, Capitals: []string{id}, Terms: []string{a.ID}}
 			table.Rows, row = append(table.Rows, row), Row{continues: true}

@@ -3,6 +3,7 @@ package briefing
 import (
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
@@ -14,8 +15,8 @@ import (
 // holds all. They are on an article that no open paper has, or of a party without a vote on it.
 func (t *Talks) otherLimits(besideMatrix bool) []doc.Block {
 	table := &doc.Table{Head: []string{"Party", "Limit"}, Widths: []int{25, 75}}
-	for _, id := range t.alphabetical(each(t.assumed.Parties, func(p model.Party) string { return p.Capital })) {
-		rows := each(t.limitsOutsideMatrix(id), func(limit string) []doc.Text { return []doc.Text{doc.Wording(doc.Plain, limit)} })
+	for _, id := range t.alphabetical(terse.Each(t.assumed.Parties, func(p model.Party) string { return p.Capital })) {
+		rows := terse.Each(t.limitsOutsideMatrix(id), func(limit string) []doc.Text { return []doc.Text{doc.Wording(doc.Plain, limit)} })
 		if rows != nil {
 			table.Groups = append(table.Groups, doc.Group{Title: doc.In(doc.Plain, t.names(id)), Rows: rows})
 		}
@@ -38,7 +39,7 @@ func (t *Talks) limitsOutsideMatrix(party string) (all []string) {
 	add := func(key, verb string, limits [][]terms.Test) {
 		for i, limit := range limits {
 			if !t.isInMatrix(party, limit) {
-				all = append(all, verb+" "+t.w.Limit(limit)+only(p.IsUnsure(key, i), " (unsure)"))
+				all = append(all, verb+" "+t.w.Limit(limit)+terse.Only(p.IsUnsure(key, i), " (unsure)"))
 			}
 		}
 	}
@@ -49,7 +50,7 @@ func (t *Talks) limitsOutsideMatrix(party string) (all []string) {
 
 // isInMatrix reports whether the matrix of an open family has a party, and all articles of its limit.
 func (t *Talks) isInMatrix(party string, limit []terms.Test) bool {
-	return slices.ContainsFunc(filter(t.families(), t.isOpen), func(f *family) bool {
+	return slices.ContainsFunc(terse.Filter(t.families(), t.isOpen), func(f *family) bool {
 		m := t.matrixOf(f)
 		isMissing := func(x terms.Test) bool {
 			return !slices.ContainsFunc(m.Articles, func(a *matrix.Article) bool { return a.ID == x.Term })

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/matrix"
 )
@@ -22,7 +23,7 @@ func TestEachArticleWithALimitIsShown(t *testing.T) {
 				shown += section
 			}
 		}
-		for _, p := range filter(talks.assumed.Parties, func(p model.Party) bool { return p.Policy != nil }) {
+		for _, p := range terse.Filter(talks.assumed.Parties, func(p model.Party) bool { return p.Policy != nil }) {
 			for _, x := range slices.Concat(slices.Concat(p.Policy.RedLines, p.Policy.Needs)...) {
 				if _, name := matrix.Split(s.Charter.Term(x.Term)); !strings.Contains(shown, name) {
 					t.Errorf("%s has a limit on %s, but the briefing has only:\n%s", p.Capital, name, shown)

@@ -3,6 +3,7 @@ package briefing
 import (
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 )
 
@@ -18,7 +19,7 @@ type section struct {
 // forMediator returns page 1, which stands alone, then what does not fit on it, and the matrix.
 func (t *Talks) forMediator() [][]doc.Block {
 	answer, main := t.overall()
-	warnings := slices.Concat(withoutFaults(t.s), t.caveat(t.s, only(t.s.About != "", " The author's note is on the last page.")), t.staleBlocks())
+	warnings := slices.Concat(withoutFaults(t.s), t.caveat(t.s, terse.Only(t.s.About != "", " The author's note is on the last page.")), t.staleBlocks())
 	top := slices.Insert(answer.blocks(true), 2, warnings...) // below the lead
 	sections := []section{{blocks: append([]doc.Block{t.above(t.title())}, top...)}}
 	happened := []section{{blocks: t.happened()}, {t.otherMoves(), true}}
@@ -29,10 +30,10 @@ func (t *Talks) forMediator() [][]doc.Block {
 	}
 	sections = append(sections, section{blocks: t.unread()})
 	var matrices []doc.Block
-	for _, f := range filter(t.families(), t.isOpen) {
+	for _, f := range terse.Filter(t.families(), t.isOpen) {
 		if f != main {
 			other := t.couldPass(f)
-			blocks := append([]doc.Block{heading("What could pass", only(len(t.families()) > 1, titles(f.drafts())))}, other.blocks(false)...)
+			blocks := append([]doc.Block{heading("What could pass", terse.Only(len(t.families()) > 1, titles(f.drafts())))}, other.blocks(false)...)
 			sections = append(append(sections, section{blocks, true}), t.afterAnswer(f, doc.Subheading)...)
 		}
 		matrices = append(matrices, t.positions(f)...)
@@ -47,7 +48,7 @@ func (t *Talks) forMediator() [][]doc.Block {
 	if overleaf != nil && t.hasSeveralPlans() { // or these sections would read as a part of "What this rests on"
 		overleaf = slices.Insert(overleaf, 0, doc.Block(doc.Say(doc.Headline, "More on the plans")))
 	}
-	return filter([][]doc.Block{page, append(overleaf, matrices...)}, func(part []doc.Block) bool { return part != nil })
+	return terse.Filter([][]doc.Block{page, append(overleaf, matrices...)}, func(part []doc.Block) bool { return part != nil })
 }
 
 // afterAnswer returns what follows the answer for a family: what to ask, and its papers.
@@ -65,7 +66,7 @@ func (t *Talks) afterAnswer(f *family, level doc.Kind) (all []section) {
 		title = "What else to ask"
 	}
 	if questions, starred := t.questions(f); len(questions.Groups) > 0 {
-		note := "values that nobody is known to refuse" + only(starred, " · * that party's plan or assumed position says otherwise")
+		note := "values that nobody is known to refuse" + terse.Only(starred, " · * that party's plan or assumed position says otherwise")
 		all = append(all, section{[]doc.Block{titled(level, title, note), questions}, true})
 	}
 	if papers := f.written(); papers != nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -48,7 +49,7 @@ func (t *Talks) saidMoves(first *standing.Book) []standing.Move {
 // movesOn returns the said moves about a plan, its steps and its accusations.
 func (a *account) movesOn(first *standing.Book) []standing.Move {
 	all, id := a.saidMoves(first), a.paper.plan.ID
-	return filter(all, func(m standing.Move) bool {
+	return terse.Filter(all, func(m standing.Move) bool {
 		switch {
 		case m.Move.Plan != "":
 			return m.Move.Plan == id
@@ -88,7 +89,7 @@ func (d *deeds) add(party string, at terms.Instant, words string) {
 func (d *deeds) lines(t *Talks) []string {
 	line := func(x deed) string { return sentence(t.names(d.by[x]...) + " " + x.words) }
 	slices.SortFunc(d.order, func(x, y deed) int { return cmp.Or(cmp.Compare(x.at, y.at), cmp.Compare(line(x), line(y))) })
-	return each(d.order, line)
+	return terse.Each(d.order, line)
 }
 
 // walkOuts says who left the talks, and who returned.
@@ -103,7 +104,9 @@ func (t *Talks) walkOuts() []string {
 	return all.lines(t)
 }
 
-func quote(m standing.Move) string { return only(m.Move.Text != "", ": "+text.Quoted(m.Move.Text)) }
+func quote(m standing.Move) string {
+	return terse.Only(m.Move.Text != "", ": "+text.Quoted(m.Move.Text))
+}
 
 // notCounted says why the rules refused a move. It is "" if they did not.
 func (t *Talks) notCounted(m standing.Move) string {
@@ -123,8 +126,8 @@ type dated struct {
 // events returns what no other part of the block tells: amendments, extensions, notices, disputes
 // of steps, moves with words of their own, and those that the rules refused.
 func (a *account) events() []string {
-	answers := filter(a.movesOn(a.alone), standing.Move.IsAnswer)
-	all := a.told(filter(a.movesOn(a.book), func(m standing.Move) bool {
+	answers := terse.Filter(a.movesOn(a.alone), standing.Move.IsAnswer)
+	all := a.told(terse.Filter(a.movesOn(a.book), func(m standing.Move) bool {
 		isAnswer := m.IsAnswer() || slices.ContainsFunc(answers, func(x standing.Move) bool {
 			return x.Move.Capital == m.Move.Capital && x.Move.Verb == m.Move.Verb && x.Move.Time == m.Move.Time && m.Move.Step+m.Move.Incident == ""
 		})
@@ -169,7 +172,7 @@ func (t *Talks) told(moves []standing.Move) (all []dated) {
 			who := []string{first.Move.Capital}
 			return t.w.Day(m.Move.Time) == t.w.Day(first.Move.Time) && words(who, m) == words(who, first)
 		}
-		who := t.alphabetical(each(filter(moves, alike), func(m standing.Move) string { return m.Move.Capital }))
+		who := t.alphabetical(terse.Each(terse.Filter(moves, alike), func(m standing.Move) string { return m.Move.Capital }))
 		all, moves = append(all, dated{at: first.Move.Time, words: words(who, first)}), slices.DeleteFunc(moves, alike)
 	}
 	return all
@@ -181,7 +184,7 @@ const mostNamesInRun = 12
 // moveWords writes a move as a run does, and what an amendment changes.
 func (t *Talks) moveWords(who []string, m terms.Move, adopted bool) string {
 	if m.Verb != terms.VerbAmend {
-		return t.w.Moves(who, &m, adopted) + only(len(who) > mostNamesInRun, " ("+t.amid(who...)+")")
+		return t.w.Moves(who, &m, adopted) + terse.Only(len(who) > mostNamesInRun, " ("+t.amid(who...)+")")
 	}
 	var changes []string
 	for _, x := range t.s.Charter.Terms {
@@ -191,7 +194,7 @@ func (t *Talks) moveWords(who []string, m terms.Move, adopted bool) string {
 			changes = append(changes, t.articles(x.ID)+" is left out")
 		}
 	}
-	return t.w.Do(who, "amends", "amend") + " " + t.w.Plan(m.Plan) + ", so that " + text.Join(changes, "and") + only(m.Text != "", ": "+text.Quoted(m.Text))
+	return t.w.Do(who, "amends", "amend") + " " + t.w.Plan(m.Plan) + ", so that " + text.Join(changes, "and") + terse.Only(m.Text != "", ": "+text.Quoted(m.Text))
 }
 
 // byDay writes one item for each day.
@@ -209,7 +212,7 @@ func (t *Talks) byDay(all []dated) (items []string) {
 
 // otherMoves returns the said moves that are about no plan, such as statements and pledges.
 func (t *Talks) otherMoves() []doc.Block {
-	moves := filter(t.saidMoves(t.alone), func(m standing.Move) bool {
+	moves := terse.Filter(t.saidMoves(t.alone), func(m standing.Move) bool {
 		return m.Move.Plan+m.Move.Step+m.Move.Incident == "" && !slices.Contains([]terms.Verb{terms.VerbLeave, terms.VerbReturn, terms.VerbRekey}, m.Move.Verb)
 	})
 	if moves == nil {

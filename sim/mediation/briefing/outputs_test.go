@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios/model"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -74,13 +75,13 @@ func output(t testing.TB, s, earlier *model.Scenario, section string) string {
 	switch kind, id, _ := strings.Cut(section, " "); kind {
 	case "briefing", "for", "simulated":
 		x := write(Options{Reader: id, Simulated: kind == "simulated"})
-		line(strings.ReplaceAll(x.Markdown(), "\n\n", "\n")+"Blocks by part:", each(x.Parts, func(p []doc.Block) int { return len(p) }), "Notes:", x.Notes)
+		line(strings.ReplaceAll(x.Markdown(), "\n\n", "\n")+"Blocks by part:", terse.Each(x.Parts, func(p []doc.Block) int { return len(p) }), "Notes:", x.Notes)
 	case "sheet":
 		sh, err := Sheet(t.Context(), s, Options{Reader: id})
 		if err != nil {
 			return err.Error() + "\n"
 		}
-		line(strings.Join(append(each(sh.Cells(), func(row []string) string { return strings.Join(row, ",") }), strings.Join(sh.Notes, " ")), "\n"))
+		line(strings.Join(append(terse.Each(sh.Cells(), func(row []string) string { return strings.Join(row, ",") }), strings.Join(sh.Notes, " ")), "\n"))
 	case "since":
 		x := write(Options{Since: earlier})
 		x.Parts = x.Parts[:1]
@@ -94,14 +95,14 @@ func output(t testing.TB, s, earlier *model.Scenario, section string) string {
 	case "analyze":
 		all, err := talks().Summaries(t.Context(), id)
 		must(err)
-		b.WriteString(strings.Join(each(all, summaryLines), ""))
+		b.WriteString(strings.Join(terse.Each(all, summaryLines), ""))
 	case "why":
 		b.WriteString(summaryLines(talks().Summary(id)))
 	case "board":
 		x := talks()
 		data, err := json.Marshal(x.Answer(id))
 		must(err)
-		line(strings.ReplaceAll(string(data), `{"term"`, "\n  "+`{"term"`) + only(x.IsUnfounded(id), " unfounded") + only(x.IsUnwritten(id), " unwritten"))
+		line(strings.ReplaceAll(string(data), `{"term"`, "\n  "+`{"term"`) + terse.Only(x.IsUnfounded(id), " unfounded") + terse.Only(x.IsUnwritten(id), " unwritten"))
 	case "search":
 		b.WriteString(prospectLines(talks(), id))
 	default:
@@ -111,9 +112,9 @@ func output(t testing.TB, s, earlier *model.Scenario, section string) string {
 }
 
 func summaryLines(s Summary) string {
-	all := fmt.Sprintf("%s: %d limits%s\n", s.About, s.Limits, only(s.GivesWay, ", some give way"))
+	all := fmt.Sprintf("%s: %d limits%s\n", s.About, s.Limits, terse.Only(s.GivesWay, ", some give way"))
 	for _, l := range s.Lines {
-		all += fmt.Sprintln(only(l.Item, "- ")+l.Text, l.Look, l.Capitals, l.Terms)
+		all += fmt.Sprintln(terse.Only(l.Item, "- ")+l.Text, l.Look, l.Capitals, l.Terms)
 	}
 	return all
 }
@@ -123,14 +124,14 @@ func prospectLines(t *Talks, plan string) string {
 	p := t.Prospect(plan, nil)
 	all := fmt.Sprintf("can pass: %t, all accept: %t, exact: %t, supposes: %v\n", p.CanPass, p.AllAccept, p.Exact, p.Blocked)
 	text := func(d *feasible.Deal) string {
-		return strings.Join(each(d.Changes, func(c feasible.Change) string { return fmt.Sprint(c.Term, ": ", c.To) }), ", ")
+		return strings.Join(terse.Each(d.Changes, func(c feasible.Change) string { return fmt.Sprint(c.Term, ": ", c.To) }), ", ")
 	}
 	if p = p.Supposed(); p.CanPass {
 		return all + fmt.Sprintf("nearest: {%s}, refused by %v, shown: %t\n", text(p.Nearest), p.Nearest.Refusing, t.MayShow(p.Nearest))
 	}
 	all += fmt.Sprintf("concessions: %d, proved: %t, fewest: %t, more ways: %t\n", p.Count, p.Proved, p.Fewest, p.MoreWays)
 	for _, w := range p.Ways {
-		limits := each(w.Limits, func(l feasible.Limit) string { return fmt.Sprint(l.Capital, " ", l.Kind, " ", t.IndexInFile(l)) })
+		limits := terse.Each(w.Limits, func(l feasible.Limit) string { return fmt.Sprint(l.Capital, " ", l.Kind, " ", t.IndexInFile(l)) })
 		all += fmt.Sprintf("%s: {%s}\n", strings.Join(limits, " + "), text(&w.Deal))
 	}
 	return all

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
@@ -21,7 +22,7 @@ func (t *Talks) ownLimits(own *model.Party) *doc.Table {
 	table, columns := &doc.Table{Head: []string{"Term", "Your position"}, Widths: []int{35, 65}, Roomy: true},
 		len(t.papers) <= mostColumns
 	if n := len(t.papers); n > 0 && columns {
-		table.Head, table.Widths = append(table.Head, each(t.papers, func(p *paper) string { return p.title })...), append([]int{20}, widths(26, n)...)
+		table.Head, table.Widths = append(table.Head, terse.Each(t.papers, func(p *paper) string { return p.title })...), append([]int{20}, widths(26, n)...)
 		for i := 2; i < len(table.Widths); i++ {
 			table.Widths[i] = 54 / n
 		}
@@ -59,13 +60,13 @@ func (t *Talks) ownLimits(own *model.Party) *doc.Table {
 
 // testsOf returns the tests of one term in some lists of limits.
 func testsOf(term string, lists ...[][]terms.Test) []terms.Test {
-	return filter(slices.Concat(slices.Concat(lists...)...), func(x terms.Test) bool { return x.Term == term })
+	return terse.Filter(slices.Concat(slices.Concat(lists...)...), func(x terms.Test) bool { return x.Term == term })
 }
 
 // ownWords writes the reader's position on an article, what else it accepts, and its limits.
 func (t *Talks) ownWords(p *model.Policy, a *matrix.Article) (all []string) {
 	needs := testsOf(a.ID, p.Needs)
-	for _, x := range filter(t.ownColumn, func(x terms.Setting) bool { return x.Term == a.ID }) {
+	for _, x := range terse.Filter(t.ownColumn, func(x terms.Setting) bool { return x.Term == a.ID }) {
 		isNeeded := slices.ContainsFunc(needs, func(n terms.Test) bool { return n.Op == terms.OpIn && len(n.Values) == 1 && n.Values[0].Equal(x.Value) })
 		written, isBound := positions.WordsFor(feasible.PartyOf(t.book.File, t.reader).Written[a.ID], &x.Value)
 		words := cmp.Or(written, a.Label(t.w, &x.Value))
@@ -83,7 +84,7 @@ func (t *Talks) ownWords(p *model.Policy, a *matrix.Article) (all []string) {
 	}
 	if accepts := testsOf(a.ID, p.Accepts); t.ownColumn != nil && accepts != nil {
 		cut := matrix.Alone(a.Term, accepts)
-		listed := filter(cut.Choices, func(c feasible.Choice) bool {
+		listed := terse.Filter(cut.Choices, func(c feasible.Choice) bool {
 			return slices.ContainsFunc(accepts, func(x terms.Test) bool { return x.Holds(feasible.With(nil, a.ID, &c.Low)) })
 		})
 		all = append(all, "Accepts "+text.Quoted(cut.Either(t.w, listed)))
@@ -100,7 +101,7 @@ func beginsAt(line []terms.Test, x terms.Setting) bool {
 // limitsOn writes the limits of a party on an article.
 func (t *Talks) limitsOn(p *model.Policy, a *matrix.Article) (all []string) {
 	needs := testsOf(a.ID, p.Needs)
-	lines := filter(p.RedLines, func(line []terms.Test) bool { return testsOf(a.ID, [][]terms.Test{line}) != nil })
+	lines := terse.Filter(p.RedLines, func(line []terms.Test) bool { return testsOf(a.ID, [][]terms.Test{line}) != nil })
 	var taken, refused []feasible.Choice
 	for _, c := range a.Choices {
 		alone := feasible.With(nil, a.ID, &c.Low)
@@ -113,11 +114,11 @@ func (t *Talks) limitsOn(p *model.Policy, a *matrix.Article) (all []string) {
 	}
 	switch {
 	case a.ListsAll() && needs != nil && taken != nil:
-		all, lines = append(all, "Needs "+text.Quoted(a.Either(t.w, taken))), filter(lines, matrix.SpansArticles)
+		all, lines = append(all, "Needs "+text.Quoted(a.Either(t.w, taken))), terse.Filter(lines, matrix.SpansArticles)
 	case needs != nil:
 		all = append(all, "Needs "+t.w.Limit(needs))
 	case a.ListsAll() && refused != nil:
-		all, lines = append(all, "Refuses "+text.Quoted(a.Either(t.w, refused))), filter(lines, matrix.SpansArticles)
+		all, lines = append(all, "Refuses "+text.Quoted(a.Either(t.w, refused))), terse.Filter(lines, matrix.SpansArticles)
 	}
 	for _, line := range lines {
 		all = append(all, "Refuses "+t.w.Limit(line))
@@ -133,7 +134,7 @@ func (t *Talks) scoreSheet(own *model.Party) *doc.Table {
 	}
 	for _, term := range t.book.File.Charter.Terms {
 		a := matrix.Alone(&term, tests[term.ID])
-		rows := each(a.Choices, func(c feasible.Choice) []doc.Text {
+		rows := terse.Each(a.Choices, func(c feasible.Choice) []doc.Text {
 			points := policy.ScoreOf(scoresOf(t.s, t.reader, a.ID), feasible.With(nil, a.ID, &c.Low))
 			return []doc.Text{doc.In(doc.Plain, a.Describe(t.w, c)), doc.In(doc.Plain, points.String())}[:len(table.Head)-1]
 		})

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -17,13 +18,13 @@ import (
 func (t *Talks) papersTable(papers []*paper) *doc.Table {
 	var ids []string
 	for _, p := range papers {
-		ids = append(ids, each(t.standings(p), func(x standing.Standing) string { return x.Party })...)
+		ids = append(ids, terse.Each(t.standings(p), func(x standing.Standing) string { return x.Party })...)
 	}
 	slices.Sort(ids)
 	ids = t.alphabetical(slices.Compact(ids))
 	table := &doc.Table{Head: []string{"Plan", "Who does not consent", "The others"}, Widths: []int{28, 47, 25}}
 	if len(ids) <= mostColumns {
-		table = &doc.Table{Head: append([]string{"Plan"}, each(ids, t.w.Name)...), Widths: widths(32-len(ids), len(ids)),
+		table = &doc.Table{Head: append([]string{"Plan"}, terse.Each(ids, t.w.Name)...), Widths: widths(32-len(ids), len(ids)),
 			Names: len(ids)}
 	}
 	for _, p := range papers {
@@ -43,7 +44,7 @@ func (t *Talks) papersTable(papers []*paper) *doc.Table {
 				if detail != "" && !x.Refuses() && x.If == nil && x.Met == nil { // it does not continue the word
 					detail = "(" + detail + ")"
 				}
-				row[slices.Index(ids, x.Party)] = doc.In(style, word).And(doc.Plain, only(detail != "", " "+detail)).And(doc.Below, t.points(x))
+				row[slices.Index(ids, x.Party)] = doc.In(style, word).And(doc.Plain, terse.Only(detail != "", " "+detail)).And(doc.Below, t.points(x))
 			}
 		}
 		table.Groups = append(table.Groups, doc.Group{Number: p.letter, Title: doc.In(doc.Bold, p.title).And(doc.Below, origin), Rows: [][]doc.Text{row}})
@@ -85,7 +86,7 @@ func (t *Talks) words(p *paper, x standing.Standing) (style doc.Style, word, det
 }
 
 func (t *Talks) points(x standing.Standing) string {
-	return only(x.Limits.Scored, text.Points(x.Limits.Points)+only(x.Limits.WalkAway != 0, ", walks away below "+x.Limits.WalkAway.String()))
+	return terse.Only(x.Limits.Scored, text.Points(x.Limits.Points)+terse.Only(x.Limits.WalkAway != 0, ", walks away below "+x.Limits.WalkAway.String()))
 }
 
 // tally returns two cells for many parties: it names those who do not consent, and counts the others.
@@ -94,13 +95,13 @@ func (t *Talks) tally(p *paper) []doc.Text {
 	named, style, counts := map[string][]string{}, map[string]doc.Style{}, map[string]int{}
 	for _, x := range t.standings(p) {
 		s, word, detail := t.words(p, x)
-		detail = strings.Join(filled(detail, only(x.Limits.TooFewPoints(), t.points(x))), "; ")
+		detail = strings.Join(filled(detail, terse.Only(x.Limits.TooFewPoints(), t.points(x))), "; ")
 		counts[word]++
 		if counts[word] == 1 {
 			order, style[word] = append(order, word), s
 		}
 		if !x.Consents() && x.Is != standing.NotAsked {
-			named[word] = append(named[word], t.amid(x.Party)+only(detail != "", " ("+detail+")"))
+			named[word] = append(named[word], t.amid(x.Party)+terse.Only(detail != "", " ("+detail+")"))
 		}
 	}
 	var against doc.Text
@@ -109,7 +110,7 @@ func (t *Talks) tally(p *paper) []doc.Text {
 		if named[word] == nil {
 			others = append(others, word+": "+strconv.Itoa(counts[word]))
 		} else {
-			against = against.And(doc.Plain, only(against != nil, " ")).And(cmp.Or(style[word], doc.Bold), word).And(doc.Plain, ": "+strings.Join(named[word], ", ")+".")
+			against = against.And(doc.Plain, terse.Only(against != nil, " ")).And(cmp.Or(style[word], doc.Bold), word).And(doc.Plain, ": "+strings.Join(named[word], ", ")+".")
 		}
 	}
 	return []doc.Text{against, doc.In(doc.Plain, strings.Join(others, " · "))}
@@ -169,7 +170,7 @@ func (t *Talks) origin(p *paper) string {
 	case p.plan.Working:
 		return "Private draft, not proposed"
 	case p.by != "":
-		return "Proposed by " + t.amid(p.by) + only(p.amendedLater || p.view != nil && t.wasAmended(p), ", and amended")
+		return "Proposed by " + t.amid(p.by) + terse.Only(p.amendedLater || p.view != nil && t.wasAmended(p), ", and amended")
 	}
 	return "Not proposed"
 }
@@ -179,7 +180,7 @@ func letters(papers []*paper) string {
 	if len(papers) > 2*mostColumns {
 		return text.Count(len(papers), "plan")
 	}
-	return strings.Join(each(papers, func(p *paper) string { return p.letter }), ", ")
+	return strings.Join(terse.Each(papers, func(p *paper) string { return p.letter }), ", ")
 }
 
 // wasAmended reports whether a said move has changed a paper since it was last proposed.

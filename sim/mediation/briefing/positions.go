@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -46,7 +47,7 @@ func (t *Talks) mustChange(f *family) map[string][]feasible.Change {
 			}
 		}
 	}
-	for _, c := range filter(all, func(c feasible.Change) bool { return c.Evades == nil }) {
+	for _, c := range terse.Filter(all, func(c feasible.Change) bool { return c.Evades == nil }) {
 		f.changes[c.Term] = append(f.changes[c.Term], c)
 	}
 	return f.changes
@@ -70,10 +71,10 @@ func (t *Talks) against(f *family, a *matrix.Article, v *terms.Value) (cell doc.
 		case x.Refuses:
 			refuse = append(refuse, id)
 		case x.OnlyWith != nil:
-			trades = append(trades, t.names(id)+" "+x.Condition(t.w)+only(x.Unsure, " (?)"))
+			trades = append(trades, t.names(id)+" "+x.Condition(t.w)+terse.Only(x.Unsure, " (?)"))
 		}
 	}
-	does := func(ids []string, what string) string { return only(ids != nil, t.names(ids...)+" "+what) }
+	does := func(ids []string, what string) string { return terse.Only(ids != nil, t.names(ids...)+" "+what) }
 	cell = doc.In(doc.No, strings.Join(filled(does(objected, "objected"), does(refuse, "would refuse")), "; ")).And(doc.Ask, does(mayRefuse, "may refuse"))
 	for _, trade := range trades {
 		cell = cell.And(doc.Below, trade)
@@ -91,19 +92,19 @@ func (t *Talks) positions(f *family) []doc.Block {
 	}
 	table := &doc.Table{Head: []string{"Term", "Value", "Plan", "Against it", "Meets a need of"}, Widths: []int{21, 29, 10, 24, 16}}
 	if k := len(m.Parties); k <= mostColumns {
-		table = &doc.Table{Head: append(table.Head[:3], each(m.Parties, t.w.Name)...), Widths: append([]int{24 - k, 68 - 12*k, 8}, slices.Repeat([]int{13}, k)...), Names: k}
+		table = &doc.Table{Head: append(table.Head[:3], terse.Each(m.Parties, t.w.Name)...), Widths: append([]int{24 - k, 68 - 12*k, 8}, slices.Repeat([]int{13}, k)...), Names: k}
 	}
 	for _, a := range m.Articles {
 		if isAssumed(a) || m.Differs(a) {
-			rows := each(a.Choices, func(c feasible.Choice) []doc.Text { return t.position(f, a, c) })
+			rows := terse.Each(a.Choices, func(c feasible.Choice) []doc.Text { return t.position(f, a, c) })
 			table.Groups = append(table.Groups, doc.Group{Number: a.Number, Title: doc.In(doc.Plain, a.Heading), Rows: rows})
 		}
 	}
 	if !f.hasDraft() {
 		table = table.Without(2)
 	}
-	note := only(len(m.Parties) <= mostColumns, "an empty cell is unknown")
-	return []doc.Block{heading(only(len(t.families()) > 1, titles(f.drafts())+": ")+"The assumed positions", note), table}
+	note := terse.Only(len(m.Parties) <= mostColumns, "an empty cell is unknown")
+	return []doc.Block{heading(terse.Only(len(t.families()) > 1, titles(f.drafts())+": ")+"The assumed positions", note), table}
 }
 
 // position returns the row of a value in the matrix. Limits and points are the same for all of a stretch.
@@ -112,12 +113,12 @@ func (t *Talks) position(f *family, a *matrix.Article, c feasible.Choice) []doc.
 	v, in := c.Low, draftsWith(f, a, c)
 	value := doc.Wording(doc.Plain, a.Describe(t.w, c))
 	if len(in) > 0 && len(in) <= mostColumns && !c.Low.Equal(c.High) {
-		numbers := each(in, func(p *paper) string { return p.letter + ": " + a.Bare().Label(t.w, feasible.ValueIn(p.text, a.ID)) })
+		numbers := terse.Each(in, func(p *paper) string { return p.letter + ": " + a.Bare().Label(t.w, feasible.ValueIn(p.text, a.ID)) })
 		value = value.And(doc.Muted, " ("+strings.Join(numbers, "; ")+")")
 	}
 	row := []doc.Text{value, doc.In(doc.Muted, letters(in))}
 	if len(m.Parties) <= mostColumns {
-		return append(row, each(m.Parties, func(id string) doc.Text { return t.positionOf(m, id, a, c) })...)
+		return append(row, terse.Each(m.Parties, func(id string) doc.Text { return t.positionOf(m, id, a, c) })...)
 	}
 	var points, need []string
 	for _, id := range m.Parties {
@@ -125,10 +126,10 @@ func (t *Talks) position(f *family, a *matrix.Article, c feasible.Choice) []doc.
 			points = append(points, t.w.Name(id)+" "+policy.ScoreOf(scores, feasible.With(nil, a.ID, &v)).String())
 		}
 		if x := m.Position(id, a, &v); x.Needs {
-			need = append(need, t.amid(id)+only(x.Unsure, " (unsure)"))
+			need = append(need, t.amid(id)+terse.Only(x.Unsure, " (unsure)"))
 		}
 	}
-	row[0] = row[0].And(doc.Below, only(points != nil, "Points: "+strings.Join(points, ", ")))
+	row[0] = row[0].And(doc.Below, terse.Only(points != nil, "Points: "+strings.Join(points, ", ")))
 	return append(row, t.against(f, a, &v), doc.In(doc.Plain, text.UpperFirst(text.Join(need, "and"))))
 }
 
@@ -144,7 +145,7 @@ func (t *Talks) positionOf(m *matrix.Table, party string, a *matrix.Article, c f
 	case x.Refuses:
 		return doc.In(doc.No, "refuses")
 	case x.OnlyWith != nil:
-		return doc.In(doc.Plain, x.Condition(t.w)+only(x.Unsure, " (?)"))
+		return doc.In(doc.Plain, x.Condition(t.w)+terse.Only(x.Unsure, " (?)"))
 	case x.Sole && x.Unsure:
 		return doc.In(doc.Ask, "may need this")
 	case x.Sole:
@@ -162,7 +163,7 @@ const mostSideBySide = 6
 // sideBySide returns what each draft says on each article.
 func (t *Talks) sideBySide(f *family) *doc.Table {
 	drafts := f.drafts()
-	heads := each(drafts, func(p *paper) string {
+	heads := terse.Each(drafts, func(p *paper) string {
 		if count(drafts, func(other *paper) bool { return t.author(other) == t.author(p) }) > 1 || !slices.Contains(t.matrixOf(f).Parties, t.author(p)) {
 			return p.title
 		}
@@ -175,15 +176,15 @@ func (t *Talks) sideBySide(f *family) *doc.Table {
 	for _, a := range t.matrixOf(f).Articles {
 		g := doc.Group{Number: a.Number, Title: doc.Wording(doc.Bold, a.Heading)}
 		if len(drafts) <= mostSideBySide {
-			g.Rows = [][]doc.Text{each(drafts, func(p *paper) doc.Text {
+			g.Rows = [][]doc.Text{terse.Each(drafts, func(p *paper) doc.Text {
 				v := feasible.ValueIn(p.text, a.ID)
-				return doc.Wording(doc.Plain, cmp.Or(t.unreadIn(p, a.ID), t.asWritten(p, a.ID), only(v != nil, a.Label(t.w, v))))
+				return doc.Wording(doc.Plain, cmp.Or(t.unreadIn(p, a.ID), t.asWritten(p, a.ID), terse.Only(v != nil, a.Label(t.w, v))))
 			})}
 		} else {
-			for _, x := range filter(t.alternatives(f, a), func(x alternative) bool { return x.value != nil }) {
-				whose := each(x.in, func(p *paper) string {
+			for _, x := range terse.Filter(t.alternatives(f, a), func(x alternative) bool { return x.value != nil }) {
+				whose := terse.Each(x.in, func(p *paper) string {
 					words := cmp.Or(t.unreadIn(p, a.ID), t.asWritten(p, a.ID))
-					return heads[slices.Index(drafts, p)] + only(words != "" && a.Kind == terms.KindQuantity, " ("+words+")")
+					return heads[slices.Index(drafts, p)] + terse.Only(words != "" && a.Kind == terms.KindQuantity, " ("+words+")")
 				})
 				g.Rows = append(g.Rows, []doc.Text{doc.Wording(doc.Plain, a.Label(t.w, x.value)), doc.In(doc.Plain, strings.Join(whose, ", "))})
 			}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
@@ -20,7 +21,7 @@ func (t *Talks) questions(f *family) (table *doc.Table, hasStar bool) {
 	table = &doc.Table{Head: []string{"Term", "Value", "Known to suit", "Ask"}, Widths: []int{26, 28, 23, 23}}
 	columns := len(m.Parties) <= mostColumns
 	if n := len(m.Parties); columns {
-		table = &doc.Table{Head: append(table.Head[:2], each(m.Parties, t.w.Name)...), Widths: append([]int{36 - 2*n, 64 - 11*n}, slices.Repeat([]int{13}, n)...), Names: n}
+		table = &doc.Table{Head: append(table.Head[:2], terse.Each(m.Parties, t.w.Name)...), Widths: append([]int{36 - 2*n, 64 - 11*n}, slices.Repeat([]int{13}, n)...), Names: n}
 	}
 	isAssumed := slices.ContainsFunc(t.s.Parties, func(p model.Party) bool { return p.Policy != nil || p.Scores != nil })
 	if !isAssumed || t.inWords(f) || t.onlyDiffer(f) {
@@ -35,11 +36,11 @@ func (t *Talks) questions(f *family) (table *doc.Table, hasStar bool) {
 		starred := false
 		for _, c := range t.worthAsking(f, a) {
 			v, in := c.Low, draftsWith(f, a, c)
-			row := []doc.Text{doc.Wording(doc.Plain, a.Describe(t.w, c)).And(doc.Muted, only(f.hasDraft() && len(in) == 0 && !t.wasInDraft(t.papers, a, c), " (in no draft)"))}
+			row := []doc.Text{doc.Wording(doc.Plain, a.Describe(t.w, c)).And(doc.Muted, terse.Only(f.hasDraft() && len(in) == 0 && !t.wasInDraft(t.papers, a, c), " (in no draft)"))}
 			var suits, ask []string
 			for _, id := range m.Parties {
 				why, whole := t.whySuits(id, a, c)
-				cell, star := doc.In(doc.Yes, why), only(t.known.SaysOtherwise(id, a.ID, c), " *")
+				cell, star := doc.In(doc.Yes, why), terse.Only(t.known.SaysOtherwise(id, a.ID, c), " *")
 				if x := m.Position(id, a, &v); x.OnlyWith != nil {
 					cell, ask = doc.In(doc.Plain, x.Condition(t.w)), append(ask, t.amid(id)+" ("+x.Condition(t.w)+")")
 				} else if !whole && c.Low.Equal(c.High) && t.hasConsentedIf(id, a.ID, v) {
@@ -91,7 +92,7 @@ func (t *Talks) clashing(f *family) map[string]bool {
 		}
 	}
 	if t.inWords(f) { // red lines collide also where the rule could outvote a party
-		for _, a := range filter(t.matrixOf(f).Articles, func(a *matrix.Article) bool { return a.ListsAll() && a.Free(nil) == nil }) {
+		for _, a := range terse.Filter(t.matrixOf(f).Articles, func(a *matrix.Article) bool { return a.ListsAll() && a.Free(nil) == nil }) {
 			all[a.ID] = true
 		}
 	}
@@ -120,7 +121,7 @@ func (t *Talks) worthAsking(f *family, a *matrix.Article) (all []feasible.Choice
 
 // draftsWith returns the drafts that have a value of a choice.
 func draftsWith(f *family, a *matrix.Article, c feasible.Choice) []*paper {
-	return filter(f.drafts(), func(p *paper) bool {
+	return terse.Filter(f.drafts(), func(p *paper) bool {
 		v := feasible.ValueIn(p.text, a.ID)
 		return v != nil && c.Has(*v) && !p.unwritten
 	})
@@ -154,7 +155,7 @@ func (t *Talks) whySuits(party string, a *matrix.Article, c feasible.Choice) (wh
 	case whole:
 		return reasons[feasible.Listed], true
 	}
-	return strings.Join(each(all, func(x feasible.Suited) string { return reasons[x.Reason] + ": " + a.Bare().Either(t.w, x.Values) }), "; "), false
+	return strings.Join(terse.Each(all, func(x feasible.Suited) string { return reasons[x.Reason] + ": " + a.Bare().Either(t.w, x.Values) }), "; "), false
 }
 
 // decides reports whether a limit is one of some unsure ones without which a clash would take fewer
@@ -162,9 +163,9 @@ func (t *Talks) whySuits(party string, a *matrix.Article, c feasible.Choice) (wh
 func decides(l feasible.Limit, clashes []feasible.Clash) bool {
 	isIt := func(x feasible.Limit) bool { return x.Capital == l.Capital && x.Kind == l.Kind && x.Index == l.Index }
 	for _, c := range clashes {
-		sizes := each(c.Openings, feasible.Concessions)
+		sizes := terse.Each(c.Openings, feasible.Concessions)
 		for _, opening := range c.Openings {
-			firm := filter(opening, func(x feasible.Limit) bool { return !x.Unsure })
+			firm := terse.Filter(opening, func(x feasible.Limit) bool { return !x.Unsure })
 			if slices.ContainsFunc(opening, isIt) && feasible.Concessions(firm) < slices.Min(sizes) {
 				return true
 			}
@@ -176,10 +177,10 @@ func decides(l feasible.Limit, clashes []feasible.Clash) bool {
 // doubts lists the unsure limits that decide, by party.
 func (t *Talks) doubts(f *family) (all doc.List) {
 	o := t.outlook(f)
-	unsure := filter(o.Decisive, func(l feasible.Limit) bool { return l.Unsure && decides(l, o.Clashes) })
+	unsure := terse.Filter(o.Decisive, func(l feasible.Limit) bool { return l.Unsure && decides(l, o.Clashes) })
 	for _, id := range t.alphabetical(feasible.Yielding(unsure)) {
 		var refuse, insist, questions []string
-		for _, l := range filter(unsure, func(l feasible.Limit) bool { return l.Capital == id }) {
+		for _, l := range terse.Filter(unsure, func(l feasible.Limit) bool { return l.Capital == id }) {
 			switch l.Kind {
 			case feasible.WalkAway:
 				questions = append(questions, "Would "+t.amid(id)+" walk away below "+text.Points(l.From)+"?")
@@ -190,7 +191,7 @@ func (t *Talks) doubts(f *family) (all doc.List) {
 			}
 		}
 		must := func(verb string, limits []string) string {
-			return only(limits != nil, "Must "+t.amid(id)+verb+text.Join(limits, "and")+"?")
+			return terse.Only(limits != nil, "Must "+t.amid(id)+verb+text.Join(limits, "and")+"?")
 		}
 		all = append(all, strings.Join(append(filled(must(" refuse ", refuse), must(" insist on ", insist)), questions...), " "))
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/simtest/depth"
@@ -40,7 +41,7 @@ func randomScenario(said, assumed uint64) string {
 	b += "  pa: {title: Paper A, terms: " + text() + one("", ", notice: 60d", ", collapses_after: 3") + one("", ", verified_by: km") +
 		", steps: {sa: {by: [ka, kb], within: 3d}, sb: {by: kb, " + one("requires: sa, within: 2d", "every: 1w") + "}}}\n  pb: {title: Paper B, terms: " + text() + "}\n"
 	working := pick(secret, "", "  - {at: 0h, propose: pw, by: km}\n")
-	b += only(working != "", "  pw: {title: Working, working: true, terms: {watch: od, jets: true, troops: 1777}}\n")
+	b += terse.Only(working != "", "  pw: {title: Working, working: true, terms: {watch: od, jets: true, troops: 1777}}\n")
 	b += "script:\n" + working + "  - {at: 0h, propose: pa, by: " + one("km", "ka", "kb") + "}\n  - {at: 1h..12h, propose: pb, by: " + one("km", "kc") + "}\n"
 	b += one("", "  - {at: 0h, consent: pa, by: [ka, kb, kc]}\n  - {at: 1h, consent: pa, by: [ka, kb, kc]}\n")
 	b += one("", "  - {when: {plan: pa, is: adopted}, after: 1d..9d, do: sa, by: ka}\n")

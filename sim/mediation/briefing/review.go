@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/explain/overview"
@@ -39,14 +40,14 @@ type Remedy struct {
 // Review returns the answer for the plans that a procedure decides, or any procedure for "".
 // It returns nil if these plans have no overview: [Talks.Summaries] then has the answer.
 func (t *Talks) Review(ctx context.Context, procedure string) (*Review, error) {
-	plans := filter(t.realPlans(), func(p *paper) bool { return procedure == "" || p.plan.Draft.Procedure == procedure })
+	plans := terse.Filter(t.realPlans(), func(p *paper) bool { return procedure == "" || p.plan.Draft.Procedure == procedure })
 	if len(plans) < 2 || !t.hasOverview() || t.isLikeImport() {
 		return nil, nil
 	}
 	sentences, legend := t.overviewOf(plans)
 	warnings := filled(append(t.besideOverview(plans), legend)...)
-	r := &Review{Overview: wording.Clean(strings.Join(sentences, " ")), Warnings: each(warnings, wording.Clean)}
-	notes := each(t.stale, t.staleLine)
+	r := &Review{Overview: wording.Clean(strings.Join(sentences, " ")), Warnings: terse.Each(warnings, wording.Clean)}
+	notes := terse.Each(t.stale, t.staleLine)
 	for _, p := range plans {
 		if ctx.Err() != nil {
 			return nil, ctx.Err()
@@ -64,7 +65,7 @@ func (t *Talks) Review(ctx context.Context, procedure string) (*Review, error) {
 		}
 		notes = append(notes, q.brokenConstraint(t.current(p.plan.ID)))
 	}
-	for _, note := range each(filled(notes...), wording.Clean) {
+	for _, note := range terse.Each(filled(notes...), wording.Clean) {
 		if !slices.Contains(r.Notes, note) {
 			r.Notes = append(r.Notes, note)
 		}
@@ -93,7 +94,7 @@ func (q *question) remedy(p *paper) Remedy {
 	case !found.CanPass && found.Ways == nil:
 		r.If = "no way was found. " + q.whatItTakes(found)
 	case !found.CanPass:
-		conditions = append(each(found.Clashes, q.concession), q.consentsBeside(p, found))
+		conditions = append(terse.Each(found.Clashes, q.concession), q.consentsBeside(p, found))
 		for _, c := range found.Clashes {
 			r.disputed = append(r.disputed, c.Terms...)
 		}
@@ -103,7 +104,7 @@ func (q *question) remedy(p *paper) Remedy {
 		_, r.disputed = found.Nearest.Evades()
 	default:
 		conditions = q.changesAndConsents(p, found.Nearest)
-		r.disputed = each(found.Nearest.Changes, func(c feasible.Change) string { return c.Term })
+		r.disputed = terse.Each(found.Nearest.Changes, func(c feasible.Change) string { return c.Term })
 	}
 	if r.If == "" {
 		r.If = q.allOf(p, conditions)
@@ -120,7 +121,7 @@ func (q *question) allOf(p *paper, conditions []string) string {
 		overview.ProposalRefused: "its proposal were not refused",
 		overview.Withdrawn:       "it were not withdrawn",
 	}[ending]
-	early := only(q.wasCalledBeforeSilence(p), "the vote were not called before its deadline")
+	early := terse.Only(q.wasCalledBeforeSilence(p), "the vote were not called before its deadline")
 	conditions = filled(append([]string{first, early}, conditions...)...)
 	if conditions == nil {
 		return "the parties voted according to their known limits, and in time"
@@ -142,9 +143,9 @@ func (q *question) wasCalledBeforeSilence(p *paper) bool {
 func (q *question) concession(c feasible.Clash) string {
 	subject := "points"
 	if len(c.Terms) > 0 {
-		subject = some(each(c.Terms, q.titled), "and")
+		subject = some(terse.Each(c.Terms, q.titled), "and")
 	}
-	alternatives := each(c.Rows, func(r feasible.Row) string {
+	alternatives := terse.Each(c.Rows, func(r feasible.Row) string {
 		words := q.whoGivesWay(r).amid + " conceded on " + subject
 		switch {
 		case r.Opens == nil:
@@ -161,7 +162,7 @@ func (q *question) concession(c feasible.Clash) string {
 func (q *question) consentsBeside(p *paper, found *feasible.Prospect) string {
 	ways := []*feasible.Way{&found.Ways[0]}
 	for _, c := range found.Clashes {
-		ways = append(ways, each(c.Rows, func(r feasible.Row) *feasible.Way { return r.Way })...)
+		ways = append(ways, terse.Each(c.Rows, func(r feasible.Row) *feasible.Way { return r.Way })...)
 	}
 	for _, way := range ways {
 		from := q.startOfNewText(p)
@@ -181,12 +182,12 @@ func (q *question) consentsBeside(p *paper, found *feasible.Prospect) string {
 // changesAndConsents writes what a plan needs if no party has to concede.
 func (q *question) changesAndConsents(p *paper, d *feasible.Deal) []string {
 	if len(d.Changes) > 0 {
-		change := "it were changed to " + q.listed(d.Changes) + only(d.Tied != nil, " (one of several ways)")
+		change := "it were changed to " + q.listed(d.Changes) + terse.Only(d.Tied != nil, " (one of several ways)")
 		return []string{change, q.consents(p, d, q.startOfNewText(p))}
 	}
 	from := q.reached(p)
 	words := q.consents(p, d, from)
-	return []string{words + only(words != "" && len(q.uncounted(p, from)) > 0, " in time")}
+	return []string{words + terse.Only(words != "" && len(q.uncounted(p, from)) > 0, " in time")}
 }
 
 // progress says how far a vote has come.
@@ -229,7 +230,7 @@ func (q *question) uncounted(p *paper, from progress) []string {
 	if last == nil || len(q.stagesOf(p)) > 1 {
 		return nil
 	}
-	return filter(last.Consented, func(id string) bool { return !slices.Contains(from.given, id) })
+	return terse.Filter(last.Consented, func(id string) bool { return !slices.Contains(from.given, id) })
 }
 
 // consents writes whose consent a deal still needs in each stage, or returns "".
@@ -238,7 +239,7 @@ func (q *question) consents(p *paper, d *feasible.Deal, from progress) string {
 	var all []string
 	for n := from.stage; n < len(stages); n++ {
 		if words := q.consentsIn(p, d, n, given); words != "" {
-			all = append(all, words+only(len(stages) > 1, " in the stage "+text.Quoted(stages[n].Name)))
+			all = append(all, words+terse.Only(len(stages) > 1, " in the stage "+text.Quoted(stages[n].Name)))
 		}
 		given = nil
 	}
@@ -270,8 +271,8 @@ func (q *question) consentsIn(p *paper, d *feasible.Deal, stage int, given []str
 		return ""
 	}
 	isSpare := func(id string) bool { return d.PassesDespite(stage, map[string]terms.Position{id: missing[id]}) }
-	return only(slices.ContainsFunc(ids, isSpare), "enough of ") + q.parties(ids) + " consented" +
-		only(q.hasSeveralPlans() && q.setCondition(p, ids), " without a condition")
+	return terse.Only(slices.ContainsFunc(ids, isSpare), "enough of ") + q.parties(ids) + " consented" +
+		terse.Only(q.hasSeveralPlans() && q.setCondition(p, ids), " without a condition")
 }
 
 // setCondition reports whether one of the parties has consented to a plan's last version with a condition.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -21,14 +22,14 @@ func rowName(x terms.Term) string { return text.OneLine(x.Name()) }
 // rowsNamed returns the ids of the articles that have a title, with or without its number, or else this id or number.
 func rowsNamed(s *model.Scenario, name string) []string {
 	name = text.OneLine(name)
-	rows := filter(s.Charter.Terms, func(x terms.Term) bool { return strings.EqualFold(rowName(x), name) })
+	rows := terse.Filter(s.Charter.Terms, func(x terms.Term) bool { return strings.EqualFold(rowName(x), name) })
 	if rows == nil {
-		rows = filter(s.Charter.Terms, func(x terms.Term) bool {
+		rows = terse.Filter(s.Charter.Terms, func(x terms.Term) bool {
 			number, heading := matrix.Split(&x)
 			return name != "" && (name == x.ID || name == number || strings.EqualFold(name, heading))
 		})
 	}
-	return each(rows, func(x terms.Term) string { return x.ID })
+	return terse.Each(rows, func(x terms.Term) string { return x.ID })
 }
 
 // leftOut is a scenario without the rows that a version must lack.
@@ -51,13 +52,13 @@ func leaveOut(whole *model.Scenario, o Options) (*leftOut, error) {
 	if !isForClass(whole) { // a role sheet has all articles and values
 		withheld = tabled.Withheld(whole)
 	}
-	x.rows = filter(whole.Charter.Terms, func(t terms.Term) bool { return slices.Contains(unticked, t.ID) || slices.Contains(withheld, t.ID) })
+	x.rows = terse.Filter(whole.Charter.Terms, func(t terms.Term) bool { return slices.Contains(unticked, t.ID) || slices.Contains(withheld, t.ID) })
 	for _, row := range x.rows {
 		name := text.Quoted(rowName(row))
-		papers := filter(whole.Plans, func(p model.Plan) bool { return !p.Working && feasible.ValueIn(p.Draft.Terms, row.ID) != nil })
+		papers := terse.Filter(whole.Plans, func(p model.Plan) bool { return !p.Working && feasible.ValueIn(p.Draft.Terms, row.ID) != nil })
 		if papers != nil && o.Simulated && len(feasible.TestsByTerm(whole)[row.ID]) > 0 {
 			return nil, fmt.Errorf("%s cannot be left out of a copy with simulated votes, because they depend on it%s", name,
-				only(slices.Contains(withheld, row.ID), ". If it is an issue, set “withheld: false” on the term"))
+				terse.Only(slices.Contains(withheld, row.ID), ". If it is an issue, set “withheld: false” on the term"))
 		}
 	}
 	return x, nil
@@ -65,7 +66,7 @@ func leaveOut(whole *model.Scenario, o Options) (*leftOut, error) {
 
 // check fails if a version has a row that should have been left out.
 func (x *leftOut) check(version []terms.Term) error {
-	names := each(version, rowName)
+	names := terse.Each(version, rowName)
 	for _, row := range x.rows {
 		if slices.Contains(names, rowName(row)) {
 			return fmt.Errorf("%s cannot be left out, because a move, a condition or a role sheet refers to it; "+

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -108,8 +109,8 @@ func bookFor(version *report.Run, simulated bool) *standing.Book {
 func withoutWorkingTexts(s *model.Scenario) *model.Scenario {
 	isWorking := func(plan string) bool { return s.Plan(plan) != nil && s.Plan(plan).Working }
 	c := new(*s)
-	c.Plans = filter(s.Plans, func(p model.Plan) bool { return !p.Working })
-	c.Script = filter(s.Script, func(x model.Step) bool { return x.Move == nil || !isWorking(x.Move.Plan) })
+	c.Plans = terse.Filter(s.Plans, func(p model.Plan) bool { return !p.Working })
+	c.Script = terse.Filter(s.Script, func(x model.Step) bool { return x.Move == nil || !isWorking(x.Move.Plan) })
 	for i := range c.Script { // a drawn delay depends on the line of its step, and a secret can add lines
 		c.Script[i].Pos.Line = i + 1
 	}

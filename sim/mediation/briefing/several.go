@@ -3,6 +3,7 @@ package briefing
 import (
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	accounts "github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/explain/overview"
@@ -12,7 +13,7 @@ import (
 
 // realPlans returns one paper for each plan that is not a private draft.
 func (t *Talks) realPlans() []*paper {
-	return filter(t.papers, func(p *paper) bool { return p.from == nil && !p.plan.Working })
+	return terse.Filter(t.papers, func(p *paper) bool { return p.from == nil && !p.plan.Working })
 }
 
 // hasOverview reports whether the talks have several plans whose endings are worth summing up.
@@ -60,15 +61,15 @@ func (t *Talks) listName(p *paper) string { return t.w.ListedPlan(p.plan.ID) }
 
 // overviewOf returns the overview of two or more plans. If it says "would", the legend explains that.
 func (t *Talks) overviewOf(plans []*paper) (sentences []string, legend string) {
-	endings := each(plans, t.endingOf)
+	endings := terse.Each(plans, t.endingOf)
 	saysWould := slices.ContainsFunc(endings, func(p overview.Plan) bool { return p.IsComputed })
-	return overview.Sentences(endings), only(saysWould, "“Would” marks an outcome that follows if the parties vote as assumed.")
+	return overview.Sentences(endings), terse.Only(saysWould, "“Would” marks an outcome that follows if the parties vote as assumed.")
 }
 
 // besideOverview returns what an overview would hide about the adopted plans, such as violations.
 func (t *Talks) besideOverview(plans []*paper) (warnings []string) {
 	var onlyAdopted, bySilence []string
-	for _, p := range filter(plans, t.isSigned) {
+	for _, p := range terse.Filter(plans, t.isSigned) {
 		a := t.accountOf(p)
 		switch x := a.view.Agreement; {
 		case !a.fact:

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -86,7 +87,7 @@ func leftOutOf(s *model.Scenario, sh *positions.Sheet) []string {
 			ids = append(ids, p.Capital)
 		}
 	}
-	return each(feasible.Alphabetical(&s.Charter, ids), wording.WordsIn(s).Name)
+	return terse.Each(feasible.Alphabetical(&s.Charter, ids), wording.WordsIn(s).Name)
 }
 
 // forSheet returns the scenario of a party's version, with the articles of its papers and their authors.
@@ -95,7 +96,7 @@ func (t *Talks) forSheet() *model.Scenario {
 		return slices.ContainsFunc(t.said.Versions, func(v *feasible.Version) bool { return feasible.ValueIn(v.Text, term) != nil })
 	}
 	s := new(*t.book.File)
-	s.Charter.Terms = filter(s.Charter.Terms, func(x terms.Term) bool { return isInPaper(x.ID) })
+	s.Charter.Terms = terse.Filter(s.Charter.Terms, func(x terms.Term) bool { return isInPaper(x.ID) })
 	for _, p := range t.papers { // the sheet names the author of a paper from its proposal
 		s.Script = append(s.Script, model.Step{At: &model.Span{}, By: []string{p.by}, Move: &terms.Move{Verb: terms.VerbPropose, Plan: p.plan.ID}})
 	}

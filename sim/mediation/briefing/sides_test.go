@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
@@ -68,7 +69,7 @@ func randomTalks(seed uint64, mirrored bool) string {
 		}
 		return x + swapper("ash", "elm", "alpha", "bravo")(line())
 	}
-	guns := func() string { return only(!mirrored, ", guns: "+one("10", "50", "95")) }
+	guns := func() string { return terse.Only(!mirrored, ", guns: "+one("10", "50", "95")) }
 
 	b := "scenario: s\nhorizon: 30d\ncapitals:\n  envoy: {role: mediator}\n" + both(func() string { return "  ash: " + policy() + "\n" })
 	for _, id := range parties[2:] {
@@ -91,7 +92,7 @@ func randomTalks(seed uint64, mirrored bool) string {
 	}
 	if kind != "draft" {
 		b += both(func() string {
-			return "  alpha: {title: Alpha, " + only(kind == "positions", "working: true, ") + "terms: {east: " + value() + ", west: " + value() + ", line: " + value() + guns() + "}}\n"
+			return "  alpha: {title: Alpha, " + terse.Only(kind == "positions", "working: true, ") + "terms: {east: " + value() + ", west: " + value() + ", line: " + value() + guns() + "}}\n"
 		})
 		script += both(func() string { return "  - {at: 0h, propose: alpha, by: ash}\n" })
 	}
@@ -122,8 +123,10 @@ func statements(t *testing.T, s *model.Scenario, words func(string) string) (all
 		found := wordsOf.FindAllString(strings.ToLower(words(paperLetter.ReplaceAllString(s, "A"))), -1)
 		return strings.Join(slices.Sorted(slices.Values(found)), " ")
 	}
-	plain := func(x doc.Text) string { return strings.Join(each(x, func(s doc.Span) string { return s.Words }), " ") }
-	say := func(s string) { all = append(all, each(sentenceEnd.Split(s, -1), bag)...) }
+	plain := func(x doc.Text) string {
+		return strings.Join(terse.Each(x, func(s doc.Span) string { return s.Words }), " ")
+	}
+	say := func(s string) { all = append(all, terse.Each(sentenceEnd.Split(s, -1), bag)...) }
 	for _, block := range slices.Concat(b.Parts...) {
 		switch x := block.(type) {
 		case doc.Paragraph:
@@ -174,7 +177,7 @@ func eachTalks(t *testing.T, mirrored bool, test func(src string, s *model.Scena
 		valid++
 		if got, want := test(src, s); !slices.Equal(got, want) {
 			without := func(a, b []string) string {
-				return strings.Join(filter(a, func(x string) bool { return !slices.Contains(b, x) }), "\n")
+				return strings.Join(terse.Filter(a, func(x string) bool { return !slices.Contains(b, x) }), "\n")
 			}
 			t.Errorf("seed %d: in\n%s\nthese statements\n%s\nbecome\n%s", seed, src, without(want, got), without(got, want))
 			failed++

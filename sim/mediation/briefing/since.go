@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
@@ -64,7 +65,7 @@ func compare(old, now *Talks) *comparison {
 	then, _ := old.overall()
 	says, _ := now.overall()
 	c.then, c.says = then.short(), says.short()
-	for _, id := range now.alphabetical(each(now.s.Parties, func(p model.Party) string { return p.Capital })) {
+	for _, id := range now.alphabetical(terse.Each(now.s.Parties, func(p model.Party) string { return p.Capital })) {
 		c.limits(id)
 		c.points(id)
 	}
@@ -95,8 +96,8 @@ func (t *Talks) whatMoved(c *comparison) []doc.Block {
 	}
 	page := []doc.Block{t.above(t.title()), doc.Say(doc.Headline, "What moved"), doc.Paragraph{Kind: doc.Lead, Text: lead}}
 	for _, kind := range kinds {
-		if all := filter(c.changes, func(x Change) bool { return x.Kind == kind }); all != nil {
-			page = append(page, heading(string(kind), only(kind == OfPositions, "as they are assumed")), doc.List(each(all, func(x Change) string { return x.Text })))
+		if all := terse.Filter(c.changes, func(x Change) bool { return x.Kind == kind }); all != nil {
+			page = append(page, heading(string(kind), terse.Only(kind == OfPositions, "as they are assumed")), doc.List(terse.Each(all, func(x Change) string { return x.Text })))
 		}
 	}
 	return page
@@ -104,13 +105,13 @@ func (t *Talks) whatMoved(c *comparison) []doc.Block {
 
 // papers lists the papers that are new, changed or gone.
 func (c *comparison) papers() {
-	for _, p := range filter(c.now.papers, func(p *paper) bool { return p.from == nil }) {
+	for _, p := range terse.Filter(c.now.papers, func(p *paper) bool { return p.from == nil }) {
 		about, name := Change{Kind: OfPapers, Plan: p.plan.ID}, c.now.named(p)
 		if p.unwritten {
 			continue
 		}
 		if c.old.s.Plan(p.plan.ID) == nil || c.old.tabled(p.plan.ID).unwritten {
-			c.add(about, name+" is a new "+p.noun()+only(p.by != "", ", proposed by "+c.now.amid(filled(p.by)...))+".")
+			c.add(about, name+" is a new "+p.noun()+terse.Only(p.by != "", ", proposed by "+c.now.amid(filled(p.by)...))+".")
 			continue
 		}
 		old := c.old.tabled(p.plan.ID)
@@ -121,13 +122,13 @@ func (c *comparison) papers() {
 		case old.by != p.by && p.by != "":
 			c.add(about, name+" is now proposed by "+c.now.amid(p.by)+".")
 		case old.plan.Working != p.plan.Working || old.holder != p.holder:
-			c.add(about, name+" is now a "+p.noun()+only(p.holder != "", " for "+c.now.amid(filled(p.holder)...))+".")
+			c.add(about, name+" is now a "+p.noun()+terse.Only(p.holder != "", " for "+c.now.amid(filled(p.holder)...))+".")
 		case old.by != p.by:
 			c.add(about, name+" is no longer proposed.")
 		}
 		// An amendment is told as a move. This is about the version that the file writes out.
 		before, after := old.plan.Draft.Terms, p.plan.Draft.Terms
-		first := only(!terms.SameSettings(after, p.text), ", in its first version,")
+		first := terse.Only(!terms.SameSettings(after, p.text), ", in its first version,")
 		for _, id := range c.now.differences(before, after) {
 			about.Term = id
 			from := cmp.Or(c.old.unreadIn(old, id), c.old.value(id, feasible.ValueIn(before, id)))
@@ -173,7 +174,7 @@ func (t *Talks) value(term string, v *terms.Value) string {
 // blocking returns the articles on which somebody must give way, and how many concessions it takes.
 func (t *Talks) blocking() (articles map[string]bool, concessions int) {
 	articles = map[string]bool{}
-	for _, f := range filter(t.families(), t.isOpen) {
+	for _, f := range terse.Filter(t.families(), t.isOpen) {
 		maps.Copy(articles, t.clashing(f))
 	}
 	if _, f := t.overall(); f != nil && !t.inWords(f) && t.outlook(f).Proved {
@@ -190,7 +191,7 @@ func (c *comparison) disputes() {
 	for i := range c.now.s.Charter.Terms {
 		id := c.now.s.Charter.Terms[i].ID
 		if before[id] != after[id] {
-			c.add(Change{Kind: OfDisputes, Term: id}, text.UpperFirst(c.now.article(id))+only(before[id], " no longer blocks.")+only(after[id], " now blocks."))
+			c.add(Change{Kind: OfDisputes, Term: id}, text.UpperFirst(c.now.article(id))+terse.Only(before[id], " no longer blocks.")+terse.Only(after[id], " now blocks."))
 		}
 	}
 	if took != takes && took > 0 && takes > 0 {

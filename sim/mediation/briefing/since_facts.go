@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -78,7 +79,7 @@ func (t *Talks) facts(other *Talks) []fact {
 			t.partyFacts(l, feasible.PartyOf(s, c.ID))
 			l.about.Kind = OfTable
 			l.add("role", c.Role, string(c.Role))
-			l.add("weights", c.Weights, strings.Join(each(c.Weights, func(w terms.Weight) string { return w.Name + " " + w.Value.String() }), ", "))
+			l.add("weights", c.Weights, strings.Join(terse.Each(c.Weights, func(w terms.Weight) string { return w.Name + " " + w.Value.String() }), ", "))
 		}
 	}
 	for _, x := range charter.Terms {
@@ -89,11 +90,11 @@ func (t *Talks) facts(other *Talks) []fact {
 	}
 	t.unreadFacts(l, other)
 	l.of(Change{Kind: OfTable}, "", "The talks")
-	l.add("title", s.Title, only(s.Title != "", text.Quoted(s.Title)))
+	l.add("title", s.Title, terse.Only(s.Title != "", text.Quoted(s.Title)))
 	l.add("date", s.AsOf, s.AsOf)
 	l.add("start", s.Start, t.w.When(s.Start))
 	l.add("last day", s.End(), t.w.Date(s.End()-1))
-	l.add("basis", s.Basis, only(s.Basis != "", text.Quoted(s.Basis)))
+	l.add("basis", s.Basis, terse.Only(s.Basis != "", text.Quoted(s.Basis)))
 	l.add("sources", s.Sources, strings.Join(s.Sources, "; "))
 	return l.all
 }
@@ -103,14 +104,14 @@ func byID(ids []string) []string { return slices.Sorted(slices.Values(ids)) }
 func (t *Talks) planFacts(l *factList, d *terms.Draft) {
 	l.add("procedure", d.Procedure, text.Quoted(d.Procedure))
 	l.add("start", d.Starts, moment(d.Starts, t.w.When))
-	l.add("length", d.Lifetimes(), strings.Join(each(d.Lifetimes(), t.lifetime), ", or "))
+	l.add("length", d.Lifetimes(), strings.Join(terse.Each(d.Lifetimes(), t.lifetime), ", or "))
 	l.add("what it requires", d.Requires, t.conditions(d.Requires))
 	l.add("what it replaces", byID(d.Replaces), t.w.Replaced(d))
 	l.add("notice", d.Notice, span(d.Notice))
 	l.add("who extends it", d.ExtendedBy, t.body(d.ExtendedBy))
 	l.add("who verifies", d.VerifiedBy, t.body(d.VerifiedBy))
 	violations := func(n int, within terms.Duration) string {
-		return only(n > 0, counted(n, "violation")+only(within > 0, " within "+span(within)))
+		return terse.Only(n > 0, counted(n, "violation")+terse.Only(within > 0, " within "+span(within)))
 	}
 	l.add("a party is excluded after", [2]any{d.ExcludesAfter, d.ExcludesWithin}, violations(d.ExcludesAfter, d.ExcludesWithin))
 	l.add("it collapses after", [2]any{d.CollapsesAfter, d.CollapsesWithin}, violations(d.CollapsesAfter, d.CollapsesWithin))
@@ -119,15 +120,15 @@ func (t *Talks) planFacts(l *factList, d *terms.Draft) {
 		if slices.IndexFunc(d.Steps, same) < i {
 			continue // a further part of a joint duty
 		}
-		by := each(filter(d.Steps, same), func(x terms.Step) string { return x.By })
+		by := terse.Each(terse.Filter(d.Steps, same), func(x terms.Step) string { return x.By })
 		length := func(m terms.Moment, term string, date func(terms.Instant) string) string {
-			return cmp.Or(moment(m, date), only(term != "", "the length in "+t.w.Terms(filled(term))))
+			return cmp.Or(moment(m, date), terse.Only(term != "", "the length in "+t.w.Terms(filled(term))))
 		}
 		within, after := length(step.Within, step.WithinTerm, t.w.Until), length(step.After, step.AfterTerm, t.w.When)
-		words := filled(only(step.Title != "", text.Quoted(step.Title)), "by "+t.amid(by...), only(within != "", "deadline "+within), only(after != "", "not before "+after),
-			only(step.Every != 0, "every "+span(step.Every)), only(step.Requires != nil, "once "+t.conditions(step.Requires)), only(step.VerifiedBy != nil, "verified by "+t.body(step.VerifiedBy)))
+		words := filled(terse.Only(step.Title != "", text.Quoted(step.Title)), "by "+t.amid(by...), terse.Only(within != "", "deadline "+within), terse.Only(after != "", "not before "+after),
+			terse.Only(step.Every != 0, "every "+span(step.Every)), terse.Only(step.Requires != nil, "once "+t.conditions(step.Requires)), terse.Only(step.VerifiedBy != nil, "verified by "+t.body(step.VerifiedBy)))
 		step.By = ""
-		l.addAs("step "+step.ID, "the obligation "+only(step.Title == "", text.Quoted(step.ID))+only(step.Title != "",
+		l.addAs("step "+step.ID, "the obligation "+terse.Only(step.Title == "", text.Quoted(step.ID))+terse.Only(step.Title != "",
 			step.ID), [2]any{step, byID(by)}, strings.Join(words, ", "))
 	}
 }
@@ -135,15 +136,15 @@ func (t *Talks) planFacts(l *factList, d *terms.Draft) {
 func (t *Talks) procedureFacts(l *factList, p *terms.Procedure) {
 	for i, x := range p.Stages {
 		add := func(what string, value any, words string) {
-			l.addAs(fmt.Sprint(i, what), only(len(p.Stages) > 1, fmt.Sprintf("stage %d, ", i+1))+what, value, words)
+			l.addAs(fmt.Sprint(i, what), terse.Only(len(p.Stages) > 1, fmt.Sprintf("stage %d, ", i+1))+what, value, words)
 		}
 		add("voters", byID(x.Members), t.amid(x.Members...))
 		add("rule", x.Rule, t.w.Rule(x.Rule))
-		add("time to vote", [2]any{x.Window, x.Closes}, cmp.Or(span(x.Window), only(x.Closes != 0, "until "+t.w.Until(x.Closes))))
-		add("silence", x.Silence, only(x.Silence == terms.SilenceConsent, "counts as consent"))
-		add("wait for all votes", x.Decides.WaitsForAll(), only(x.Decides.WaitsForAll(), "yes"))
+		add("time to vote", [2]any{x.Window, x.Closes}, cmp.Or(span(x.Window), terse.Only(x.Closes != 0, "until "+t.w.Until(x.Closes))))
+		add("silence", x.Silence, terse.Only(x.Silence == terms.SilenceConsent, "counts as consent"))
+		add("wait for all votes", x.Decides.WaitsForAll(), terse.Only(x.Decides.WaitsForAll(), "yes"))
 		staysOpen := x.Decides == terms.FailsAtDeadline
-		add("a lost vote stays open", staysOpen, only(staysOpen, "yes"))
+		add("a lost vote stays open", staysOpen, terse.Only(staysOpen, "yes"))
 	}
 	l.add("who may propose", byID(p.Proposers), t.amid(p.Proposers...))
 	l.add("who may amend", byID(p.Amenders), t.amid(p.Amenders...))
@@ -153,24 +154,24 @@ func (t *Talks) procedureFacts(l *factList, p *terms.Procedure) {
 }
 
 func (t *Talks) partyFacts(l *factList, party *model.Party) {
-	l.add("policy", party.Policy != nil, only(party.Policy != nil, "it votes according to its limits"))
+	l.add("policy", party.Policy != nil, terse.Only(party.Policy != nil, "it votes according to its limits"))
 	p := cmp.Or(party.Policy, &model.Policy{})
-	l.add("vote when within its limits", p.Otherwise, only(p.Otherwise != model.AnswerConsent, string(p.Otherwise)))
+	l.add("vote when within its limits", p.Otherwise, terse.Only(p.Otherwise != model.AnswerConsent, string(p.Otherwise)))
 	l.add("time to reply", p.RepliesIn, strings.Join(slices.Compact(filled(span(p.RepliesIn.Min), span(p.RepliesIn.Max))), " to "))
-	l.add("bargaining", p.Bargains, only(p.Bargains, "it bargains"))
+	l.add("bargaining", p.Bargains, terse.Only(p.Bargains, "it bargains"))
 	l.add("program", p.Program, strings.Join(p.Program, " "))
 	if c := p.Concession; c != nil {
-		l.add("concessions", *c, fmt.Sprintf("exponent %g, %g initially", c.Exponent, c.Initial)+only(c.Over != 0,
+		l.add("concessions", *c, fmt.Sprintf("exponent %g, %g initially", c.Exponent, c.Initial)+terse.Only(c.Over != 0,
 			", over "+span(c.Over)))
 	}
-	l.add("pledges", p.Joins, strings.Join(each(p.Joins, func(j model.Join) string {
-		return t.w.Terms([]string{j.Term}) + only(j.Value != nil, " "+t.value(j.Term, j.Value)) + " after " + counted(j.Others, "other") + only(j.Requires != nil, ", if "+t.conditions(j.Requires))
+	l.add("pledges", p.Joins, strings.Join(terse.Each(p.Joins, func(j model.Join) string {
+		return t.w.Terms([]string{j.Term}) + terse.Only(j.Value != nil, " "+t.value(j.Term, j.Value)) + " after " + counted(j.Others, "other") + terse.Only(j.Requires != nil, ", if "+t.conditions(j.Requires))
 	}), "; "))
-	unsure := filled(only(p.Unsure.WalkAway, "its walk-away"), only(len(p.Unsure.Scores) > 0, "its points for "+t.articles(p.Unsure.Scores...)))
+	unsure := filled(terse.Only(p.Unsure.WalkAway, "its walk-away"), terse.Only(len(p.Unsure.Scores) > 0, "its points for "+t.articles(p.Unsure.Scores...)))
 	l.add("doubts", [2]any{p.Unsure.WalkAway, byID(p.Unsure.Scores)}, text.Join(unsure, "and"))
 }
 
-func span(d terms.Duration) string { return only(d != 0, wording.Span(d)) }
+func span(d terms.Duration) string { return terse.Only(d != 0, wording.Span(d)) }
 
 // moment writes a length or a date. A beginning and an end at one midnight are on different days.
 func moment(m terms.Moment, date func(terms.Instant) string) string {
@@ -187,18 +188,18 @@ func (t *Talks) lifetime(l terms.Lifetime) string {
 	case l.Term != "":
 		return "the length in " + t.w.Terms([]string{l.Term})
 	}
-	return only(l.For.At != 0, "until ") + moment(l.For, t.w.Until)
+	return terse.Only(l.For.At != 0, "until ") + moment(l.For, t.w.Until)
 }
 
 func (t *Talks) conditions(all []terms.Condition) string {
-	return strings.Join(each(all, t.w.Condition), " and ")
+	return strings.Join(terse.Each(all, t.w.Condition), " and ")
 }
 
 func (t *Talks) body(b *terms.Body) string {
 	if b == nil {
 		return ""
 	}
-	return t.amid(b.Members...) + only(b.Rule.Kind != terms.RuleUnanimous, " (if "+t.w.Rule(b.Rule)+")") + only(b.Silence == terms.SilenceConsent, ", with silence as consent")
+	return t.amid(b.Members...) + terse.Only(b.Rule.Kind != terms.RuleUnanimous, " (if "+t.w.Rule(b.Rule)+")") + terse.Only(b.Silence == terms.SilenceConsent, ", with silence as consent")
 }
 
 // links lists the links between articles that are new or gone.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -64,8 +65,8 @@ func (t *Talks) edge(x assumption) (direction, value string) {
 func (x assumption) key() string { return string(x.kind) + keyOfTests(x.tests) }
 
 func keyOfTests(tests []terms.Test) string {
-	return strings.Join(slices.Sorted(slices.Values(each(tests, func(t terms.Test) string {
-		return t.Term + string(t.Op) + strings.Join(slices.Sorted(slices.Values(each(t.Values, terms.Value.String))), "\n")
+	return strings.Join(slices.Sorted(slices.Values(terse.Each(tests, func(t terms.Test) string {
+		return t.Term + string(t.Op) + strings.Join(slices.Sorted(slices.Values(terse.Each(t.Values, terms.Value.String))), "\n")
 	}))), "\x00")
 }
 
@@ -104,7 +105,7 @@ func (c *comparison) limits(party string) {
 	tell := func(t *Talks, x assumption, what string) {
 		c.add(Change{Kind: OfPositions, Party: party, Term: x.tests[0].Term}, name+": the "+nouns[x.kind]+" "+t.w.Limit(x.tests)+" "+what+".")
 	}
-	dropped := filter(before, func(x assumption) bool { return is[x.key()].tests == nil })
+	dropped := terse.Filter(before, func(x assumption) bool { return is[x.key()].tests == nil })
 	for _, x := range after {
 		old, known := was[x.key()]
 		b, isBound := x.bound()
@@ -125,7 +126,7 @@ func (c *comparison) limits(party string) {
 			c.movedBound(party, dropped[moved], x)
 			dropped = slices.Delete(dropped, moved, moved+1)
 		default:
-			tell(c.now, x, "is added"+only(x.unsure, ", as unsure"))
+			tell(c.now, x, "is added"+terse.Only(x.unsure, ", as unsure"))
 		}
 	}
 	for _, x := range dropped {
@@ -138,7 +139,7 @@ func (c *comparison) limits(party string) {
 		return p != nil && p.AcceptsAll
 	}
 	if all(c.old) != all(c.now) && c.old.s.Charter.Capital(party) != nil {
-		c.add(Change{Kind: OfPositions, Party: party}, name+": every value is "+only(all(c.now), "now")+only(all(c.old), "no longer")+" taken to suit it.")
+		c.add(Change{Kind: OfPositions, Party: party}, name+": every value is "+terse.Only(all(c.now), "now")+terse.Only(all(c.old), "no longer")+" taken to suit it.")
 	}
 }
 
@@ -162,7 +163,7 @@ func (c *comparison) movedBound(party string, old, now assumption) {
 	is, after := c.now.edge(now)
 	term := now.tests[0].Term
 	c.add(Change{Kind: OfPositions, Party: party, Term: term}, c.now.w.Do([]string{party}, "takes", "take")+" "+is+" "+after+
-		" (was "+only(was != is, was+" ")+before+") in "+c.now.article(term)+"."+only(old.unsure != now.unsure, " This is now "+now.certainty()+"."))
+		" (was "+terse.Only(was != is, was+" ")+before+") in "+c.now.article(term)+"."+terse.Only(old.unsure != now.unsure, " This is now "+now.certainty()+"."))
 }
 
 // points lists the changes to a party's score sheet and walk-away.
@@ -183,7 +184,7 @@ func (c *comparison) points(party string) {
 	for i := range c.now.s.Charter.Terms {
 		term := &c.now.s.Charter.Terms[i]
 		before, after := scoresOf(c.old.s, party, term.ID), scoresOf(c.now.s, party, term.ID)
-		a := matrix.Alone(term, each(slices.Concat(before, after), func(x model.Score) terms.Test { return x.Test }))
+		a := matrix.Alone(term, terse.Each(slices.Concat(before, after), func(x model.Score) terms.Test { return x.Test }))
 		for _, choice := range a.Choices {
 			alone := feasible.With(nil, term.ID, &choice.Low)
 			if was, is := policy.ScoreOf(before, alone), policy.ScoreOf(after, alone); was != is {

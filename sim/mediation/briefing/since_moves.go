@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/text"
@@ -28,7 +29,7 @@ func (t *Talks) movesNotIn(other *Talks) (all []scripted) {
 	moves := func(s *model.Scenario) (all []scripted) {
 		for i := range s.Script {
 			if s.Script[i].Move != nil {
-				all = append(all, each(s.Script[i].By, func(id string) scripted { return scripted{&s.Script[i], id} })...)
+				all = append(all, terse.Each(s.Script[i].By, func(id string) scripted { return scripted{&s.Script[i], id} })...)
 			}
 		}
 		return all
@@ -57,7 +58,7 @@ func (t *Talks) scriptedWords(x scripted) string {
 	if x.step.When != nil {
 		when = append(when, "once "+t.w.Trigger(x.step))
 	}
-	when = append(when, only(x.step.After.Max != 0, span(x.step.After.Max)+" later"))
+	when = append(when, terse.Only(x.step.After.Max != 0, span(x.step.After.Max)+" later"))
 	v := viewIn(t.alone, m.Plan)
 	adopted := v.Agreement != nil && x.step.At != nil && t.s.Start.Add(x.step.At.Min) > v.DecidedAt
 	if m.Verb == terms.VerbConsent && slices.Contains(v.Tally.Consent, x.by) { // it does not join a second time
@@ -82,11 +83,11 @@ func (c *comparison) happenings() {
 		then, now := c.old.accountOf(p), c.now.accountOf(p)
 		was, is := viewIn(c.old.alone, p.plan.ID), viewIn(c.now.alone, p.plan.ID)
 		if was.Outcome != is.Outcome || was.Agreement != nil && was.Agreement.Status != is.Agreement.Status {
-			c.add(about, c.now.named(p)+" "+fateIn(c.now.alone, p.plan.ID, false)+only(!now.fact, ", based on the moves actually made")+".")
+			c.add(about, c.now.named(p)+" "+fateIn(c.now.alone, p.plan.ID, false)+terse.Only(!now.fact, ", based on the moves actually made")+".")
 		}
 		before := then.duties()
 		for _, d := range now.duties() {
-			changed := filter(d.by, func(id string) bool {
+			changed := terse.Filter(d.by, func(id string) bool {
 				i := slices.IndexFunc(before, func(x *duty) bool { return x.ID == d.ID && slices.Contains(x.by, id) })
 				return i >= 0 && before[i].is() != d.is()
 			})

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -46,7 +47,7 @@ func (c *comparison) articles() {
 			c.values(about, name, old, term)
 		}
 		wordings := func(t *Talks) string {
-			return strings.Join(each(filter(t.s.Wordings, func(w model.Wording) bool { return w.Test.Term == term.ID }), func(w model.Wording) string { return w.Test.String() + w.Text }), "\n")
+			return strings.Join(terse.Each(terse.Filter(t.s.Wordings, func(w model.Wording) bool { return w.Test.Term == term.ID }), func(w model.Wording) string { return w.Test.String() + w.Text }), "\n")
 		}
 		if wordings(c.old) != wordings(c.now) {
 			c.add(about, name+" was reworded.")
@@ -60,7 +61,7 @@ func (c *comparison) articles() {
 }
 
 func (t *Talks) span(x *terms.Term) string {
-	return "from " + t.w.Amount(x.ID, terms.Quantity(x.Min)) + " to " + t.w.Value(x.ID, terms.Quantity(x.Max)) + only(x.Step != 0, " in steps of "+x.Step.String())
+	return "from " + t.w.Amount(x.ID, terms.Quantity(x.Min)) + " to " + t.w.Value(x.ID, terms.Quantity(x.Max)) + terse.Only(x.Step != 0, " in steps of "+x.Step.String())
 }
 
 func (c *comparison) values(about Change, name string, old, now *terms.Term) {

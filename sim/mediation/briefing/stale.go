@@ -3,6 +3,7 @@ package briefing
 import (
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -13,7 +14,7 @@ import (
 // contradiction writes the said moves, and the assumed limit that they go against.
 func (t *Talks) contradiction(x feasible.Contradiction) string {
 	did := func(verb string, versions []*feasible.Version) []string {
-		return slices.Sorted(slices.Values(each(versions, func(v *feasible.Version) string { return verb + t.w.Plan(v.Plan) + t.whatBreaks(x, v.Text) })))
+		return slices.Sorted(slices.Values(terse.Each(versions, func(v *feasible.Version) string { return verb + t.w.Plan(v.Plan) + t.whatBreaks(x, v.Text) })))
 	}
 	limit := "walk-away is " + x.From.String()
 	switch x.Kind {
@@ -31,8 +32,8 @@ func (t *Talks) whatBreaks(x feasible.Contradiction, settings []terms.Setting) s
 	if x.Kind == feasible.WalkAway {
 		return " at " + text.Points(policy.ScoreOf(feasible.PartyOf(t.s, x.Capital).Scores, settings))
 	}
-	about := filter(settings, func(s terms.Setting) bool { return x.IsAbout(s.Term) })
-	return " with " + t.w.Limit(each(about, func(s terms.Setting) terms.Test {
+	about := terse.Filter(settings, func(s terms.Setting) bool { return x.IsAbout(s.Term) })
+	return " with " + t.w.Limit(terse.Each(about, func(s terms.Setting) terms.Test {
 		return terms.Test{Term: s.Term, Op: terms.OpIn, Values: []terms.Value{s.Value}}
 	}))
 }
@@ -43,16 +44,16 @@ func (t *Talks) staleLine(x feasible.Contradiction) string {
 
 // staleIn returns the contradictions on the papers of a family.
 func (t *Talks) staleIn(f *family) []feasible.Contradiction {
-	return filter(t.stale, func(x feasible.Contradiction) bool {
+	return terse.Filter(t.stale, func(x feasible.Contradiction) bool {
 		return slices.ContainsFunc(f.papers, func(p *paper) bool { return x.IsOn(p.plan.ID) })
 	})
 }
 
 func (t *Talks) staleBlocks() []doc.Block {
-	return each(t.stale, func(x feasible.Contradiction) doc.Block { return doc.Say(doc.Prose, t.staleLine(x)) })
+	return terse.Each(t.stale, func(x feasible.Contradiction) doc.Block { return doc.Say(doc.Prose, t.staleLine(x)) })
 }
 
 // staleWarnings returns what the sender of a briefing is told.
 func (t *Talks) staleWarnings() []string {
-	return each(t.stale, func(x feasible.Contradiction) string { return "Warning: a limit may be stale. " + t.contradiction(x) })
+	return terse.Each(t.stale, func(x feasible.Contradiction) string { return "Warning: a limit may be stale. " + t.contradiction(x) })
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 	"github.com/parley-sim/parley/sim/mediation/standing"
@@ -76,7 +77,7 @@ func (a *account) steps() Table {
 		Head: []string{"Obligation", "Who", "By when", "Verifies", "State"}, widths: []int{21, 20, 15, 12, 32}}
 	all, w := a.duties(), a.book.Words
 	for _, d := range all {
-		before := each(waitsFor(d, all), func(x *duty) string { return text.Quoted(x.title()) })
+		before := terse.Each(waitsFor(d, all), func(x *duty) string { return text.Quoted(x.title()) })
 		slices.Sort(before)
 		before = slices.Compact(before)
 		due, state := a.byWhen(d, text.Join(before, "and")), stepCells[d.is()]
@@ -104,8 +105,8 @@ func (a *account) steps() Table {
 
 // countedLate returns the days on which a step was counted as late.
 func (a *account) countedLate(d *duty) []string {
-	violations := filter(a.view.Agreement.Violations, func(v terms.Violation) bool { return v.Step == d.ID && v.By == d.By })
-	return each(violations, func(v terms.Violation) string { return text.OneLine(a.w.Date(v.At)) })
+	violations := terse.Filter(a.view.Agreement.Violations, func(v terms.Violation) bool { return v.Step == d.ID && v.By == d.By })
+	return terse.Each(violations, func(v terms.Violation) string { return text.OneLine(a.w.Date(v.At)) })
 }
 
 // stepState writes the state of a step as a run does, but with names in alphabetical order and
@@ -129,7 +130,7 @@ func (a *account) countOfSteps() string {
 	var parts []string
 	add := func(n int, words string) {
 		if n > 0 {
-			parts = append(parts, standing.Number(n)+standing.Plural(n, " is ", " are ")+words)
+			parts = append(parts, standing.Number(n)+terse.Plural(n, " is ", " are ")+words)
 		}
 	}
 	add(n[done], "done")
@@ -139,5 +140,5 @@ func (a *account) countOfSteps() string {
 	if len(states) > 1 && n[done] == len(states) && a.book == a.alone {
 		return text.UpperFirst(standing.AllOf(n[done])) + " obligations are done."
 	}
-	return only(len(states) > 1 && a.book == a.alone, "Of its "+counted(len(states), "obligation")+", "+strings.Join(parts, "; ")+".")
+	return terse.Only(len(states) > 1 && a.book == a.alone, "Of its "+counted(len(states), "obligation")+", "+strings.Join(parts, "; ")+".")
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
 	"github.com/parley-sim/parley/sim/report/wording"
@@ -36,18 +37,18 @@ func (t *Talks) Summaries(ctx context.Context, procedure string) (all []Summary,
 			return nil, ctx.Err()
 		}
 		q := &question{Talks: t, family: f}
-		q.drafts = filter(f.drafts(), func(p *paper) bool { return procedure == "" || p.plan.Draft.Procedure == procedure })
+		q.drafts = terse.Filter(f.drafts(), func(p *paper) bool { return procedure == "" || p.plan.Draft.Procedure == procedure })
 		switch {
 		case q.drafts == nil || !t.isOpen(f) && !t.matrixOf(f).HasLimits():
 		case !t.isOpen(f) && slices.ContainsFunc(q.drafts, t.isSigned):
-			q.drafts = filter(q.drafts, t.isSigned)
+			q.drafts = terse.Filter(q.drafts, t.isSigned)
 			q.Headline, q.look = t.adopted(q.drafts), text.Good
-			all = append(all, q.summary(t.search().Find(each(q.drafts, t.draft)...)))
+			all = append(all, q.summary(t.search().Find(terse.Each(q.drafts, t.draft)...)))
 		case len(q.drafts) == len(f.drafts()):
 			q.Answer = t.couldPass(f)
 			all = append(all, q.summary(t.prospectOf(f)))
 		default:
-			found := t.search().Find(each(q.drafts, t.draft)...)
+			found := t.search().Find(terse.Each(q.drafts, t.draft)...)
 			q.answer(found)
 			all = append(all, q.summary(found))
 		}
@@ -70,8 +71,8 @@ func (t *Talks) SummaryBeside(plan string, adopted []string) Summary {
 		return q.summary(found)
 	}
 	q.answer(found)
-	q.say(only(p.unwritten, t.named(p)+" is only a starting point, so a vote on it does not show whether a deal exists."))
-	signed := filter(q.family.papers, t.isSignedAndNotOver)
+	q.say(terse.Only(p.unwritten, t.named(p)+" is only a starting point, so a vote on it does not show whether a deal exists."))
+	signed := terse.Filter(q.family.papers, t.isSignedAndNotOver)
 	if signed == nil {
 		return q.summary(found)
 	}
@@ -87,7 +88,7 @@ func (t *Talks) Prospect(plan string, other []terms.Setting) *feasible.Prospect 
 	d := t.draft(p)
 	if other != nil && !terms.SameSettings(other, p.text) {
 		d.Text, d.Adopted = other, false
-		return feasible.NewFinder(t.assumed, t.said, append(each(t.papers, t.draft), d)...).Find(d)
+		return feasible.NewFinder(t.assumed, t.said, append(terse.Each(t.papers, t.draft), d)...).Find(d)
 	}
 	return t.prospectFrom(p)
 }
@@ -130,7 +131,7 @@ func (q *question) summary(found *feasible.Prospect) Summary {
 			add(row.line)
 		}
 	}
-	for _, o := range filter(q.Offers, func(o Offer) bool { return !o.inTable }) {
+	for _, o := range terse.Filter(q.Offers, func(o Offer) bool { return !o.inTable }) {
 		add(Line{Text: o.Text, Capitals: feasible.Yielding(p.Package.Limits)})
 	}
 	if p.CanPass && p.Limits > 0 && q.gist.kind != inWords && q.gist.kind != notKnown {
@@ -154,8 +155,8 @@ func (q *question) forAll(p *feasible.Prospect) string {
 	case p.AllAccept && (len(q.drafts) > 1 || p.ForAll.Tied != nil || !q.MayShow(p.ForAll)):
 		return "There is a deal that no voting party refuses."
 	case p.AllAccept:
-		changes := each(p.ForAll.Changes, func(c feasible.Change) string { return text.Quoted(q.article(c.Term).Name() + ": " + q.to(c)) })
-		return "There is a deal that no voting party refuses: " + q.named(q.drafts[0]) + only(changes != nil,
+		changes := terse.Each(p.ForAll.Changes, func(c feasible.Change) string { return text.Quoted(q.article(c.Term).Name() + ": " + q.to(c)) })
+		return "There is a deal that no voting party refuses: " + q.named(q.drafts[0]) + terse.Only(changes != nil,
 			" with "+some(changes, "and")) + "."
 	case !p.Exact, q.isTooNarrow():
 		return "Every deal tried is refused by some party."
@@ -172,13 +173,13 @@ func (q *question) margin(p *feasible.Prospect) Line {
 		return Line{}
 	}
 	m := margins[0]
-	bound := only(!m.Exact, "at least ")
-	who := each(filter(margins, func(o feasible.Margin) bool { return o.BreakEven-o.WalkAway == m.BreakEven-m.WalkAway }), func(o feasible.Margin) string { return o.Capital })
+	bound := terse.Only(!m.Exact, "at least ")
+	who := terse.Each(terse.Filter(margins, func(o feasible.Margin) bool { return o.BreakEven-o.WalkAway == m.BreakEven-m.WalkAway }), func(o feasible.Margin) string { return o.Capital })
 	if len(who) > 1 {
 		return Line{Capitals: who, Text: fmt.Sprintf("The narrowest margins belong to %s: any one of them could raise its walk-away "+
 			"by %s%s and still allow a deal.", q.amid(who...), bound, text.Points(m.BreakEven-m.WalkAway))}
 	}
 	return Line{Capitals: who, Text: fmt.Sprintf("The narrowest margin belongs to %s: it walks away below %s, "+
 		"and a deal that passes can give it %s%s%s.", q.amid(who...),
-		m.WalkAway, bound, text.Points(m.BreakEven), only(m.Exact, " at most"))}
+		m.WalkAway, bound, text.Points(m.BreakEven), terse.Only(m.Exact, " at most"))}
 }

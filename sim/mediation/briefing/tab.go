@@ -1,6 +1,7 @@
 package briefing
 
 import (
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
 )
 
@@ -10,13 +11,13 @@ func (t *Talks) Answer(plan string) Answer {
 	t.search().Quick()
 	p := t.current(plan)
 	x := t.answerFor(p)
-	x.say(each(t.staleIn(t.familyOf(p)), t.staleLine)...)
+	x.say(terse.Each(t.staleIn(t.familyOf(p)), t.staleLine)...)
 	return x
 }
 
 func (t *Talks) answerFor(p *paper) Answer {
 	f := t.familyOf(p)
-	inForce := filter(f.papers, t.isSignedAndNotOver)
+	inForce := terse.Filter(f.papers, t.isSignedAndNotOver)
 	switch {
 	case t.isSigned(p):
 		return t.accountOfRun(p).answer()
@@ -41,7 +42,7 @@ func (t *Talks) answerFor(p *paper) Answer {
 	case found.Limits == 0 || len(q.drafts) == 1 && found.Supposed().AsIs != nil: // the search adds nothing to the vote
 		return Answer{}
 	}
-	return Answer{Lead: append([]Phrase{{Text: q.Headline + only(q.Lead != nil, " ")}}, q.Lead...), Tables: q.Tables, Offers: q.Offers}
+	return Answer{Lead: append([]Phrase{{Text: q.Headline + terse.Only(q.Lead != nil, " ")}}, q.Lead...), Tables: q.Tables, Offers: q.Offers}
 }
 
 // leadsWithVote reports whether how the vote on a paper stands comes before what could pass: the

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -80,7 +81,7 @@ func newTalks(book, alone *standing.Book) *Talks {
 			p.letter = string(rune('A'+(n-1)%26)) + p.letter
 		}
 	}
-	t.known = feasible.Know(t.assumed, t.said, each(t.papers, t.draft)...)
+	t.known = feasible.Know(t.assumed, t.said, terse.Each(t.papers, t.draft)...)
 	return t
 }
 
@@ -172,7 +173,7 @@ func (t *Talks) named(p *paper) string {
 }
 
 func (t *Talks) allNamed(papers []*paper, conjunction string) string {
-	return some(each(papers, t.named), conjunction)
+	return some(terse.Each(papers, t.named), conjunction)
 }
 
 // current returns the present text of a plan.
@@ -197,7 +198,7 @@ func (t *Talks) draft(p *paper) feasible.Draft {
 // search returns the finder for all papers.
 func (t *Talks) search() *feasible.Finder {
 	if t.finder == nil {
-		t.finder = feasible.NewFinder(t.assumed, t.said, each(t.papers, t.draft)...)
+		t.finder = feasible.NewFinder(t.assumed, t.said, terse.Each(t.papers, t.draft)...)
 	}
 	return t.finder
 }

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
 	"github.com/parley-sim/parley/sim/mediation/matrix"
 	"github.com/parley-sim/parley/sim/mediation/positions"
-	"github.com/parley-sim/parley/sim/mediation/standing"
 	"github.com/parley-sim/parley/sim/mediation/tabled"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -44,7 +44,7 @@ func (t *Talks) asWritten(p *paper, term string) string {
 		return ""
 	}
 	words, isBound := positions.WordsFor(feasible.PartyOf(t.s, t.author(p)).Written[term], feasible.ValueIn(p.text, term))
-	return only(isBound, words)
+	return terse.Only(isBound, words)
 }
 
 // unreadNeeds returns the titles of the articles on which a party's position has a red line that was not read.
@@ -61,7 +61,7 @@ func unreadNeeds(s *model.Scenario, party string) map[string]bool {
 
 // unreadNotes tells the sender of a party's version what it has of the unread words of its papers and of the reader's position.
 func (t *Talks) unreadNotes(reader string, version []terms.Term) (all []string) {
-	for _, p := range filter(t.papers, func(p *paper) bool { return !p.plan.Working || p.holder == reader }) {
+	for _, p := range terse.Filter(t.papers, func(p *paper) bool { return !p.plan.Working || p.holder == reader }) {
 		for _, x := range t.s.Charter.Terms {
 			words, value := t.unreadIn(p, x.ID), feasible.ValueIn(p.text, x.ID)
 			if words == "" {
@@ -94,13 +94,13 @@ func labelIn(version []terms.Term, x *terms.Term, value *terms.Value) string {
 	hasIt := slices.ContainsFunc(version, func(y terms.Term) bool {
 		return y.Name() == x.Name() && (slices.Contains(y.Titles, label) || slices.Contains(y.Options, label))
 	})
-	return only(hasIt, label)
+	return terse.Only(hasIt, label)
 }
 
 // unreadWarning says that an answer does not rest on them. It returns "" if there are none.
 func (t *Talks) unreadWarning() string {
 	n := len(t.s.Unread)
-	return only(n > 0, "This answer leaves out "+counted(n, "remark")+" that Parley could not read, and that may "+standing.Plural(n, "be a limit.", "be limits."))
+	return terse.Only(n > 0, "This answer leaves out "+counted(n, "remark")+" that Parley could not read, and that may "+terse.Plural(n, "be a limit.", "be limits."))
 }
 
 // unread returns them by article, and by the names of their parties.
@@ -115,7 +115,7 @@ func (t *Talks) unread() []doc.Block {
 	}
 	slices.SortStableFunc(all, func(a, b model.Unread) int { return cmp.Compare(place(a.Party), place(b.Party)) })
 	for _, u := range all {
-		whose := strings.Join(filled(only(u.Party != "", t.w.Name(u.Party)), text.OneLine(u.Heading)), ": ")
+		whose := strings.Join(filled(terse.Only(u.Party != "", t.w.Name(u.Party)), text.OneLine(u.Heading)), ": ")
 		rows[u.Term] = append(rows[u.Term], []doc.Text{doc.In(doc.Plain, whose), doc.In(doc.Plain, text.Quoted(text.OneLine(u.Words)))})
 	}
 	table := &doc.Table{Head: []string{"Term", "Cell", "Words"}, Widths: []int{26, 28, 46}}
@@ -145,11 +145,11 @@ func (t *Talks) unreadFacts(l *factList, other *Talks) {
 		words[cell] = append(words[cell], text.Quoted(u.Words))
 	}
 	for _, cell := range cells {
-		subject := filled(only(cell.Party != "", t.w.Name(cell.Party)))
+		subject := filled(terse.Only(cell.Party != "", t.w.Name(cell.Party)))
 		if cell.Term != "" {
 			subject = append(subject, t.article(cell.Term))
 		}
 		l.of(Change{Kind: OfPositions, Party: cell.Party, Term: cell.Term}, "unread "+cell.Party+" "+cell.Term, text.UpperFirst(cmp.Or(strings.Join(subject, " on "), "the file")))
-		l.add("unread words"+only(cell.Heading != "", " under "+text.Quoted(cell.Heading)), words[cell], strings.Join(words[cell], ", "))
+		l.add("unread words"+terse.Only(cell.Heading != "", " under "+text.Quoted(cell.Heading)), words[cell], strings.Join(words[cell], ", "))
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
@@ -65,7 +66,7 @@ func (t *Talks) forParty(roleRule string, caveat []doc.Block) []doc.Block {
 		answer.Headline = "Role sheet"
 	} else if t.hasOverview() {
 		answer = t.afterOverview(Answer{})
-		answer.say(only(t.saidOnly, onlyMadeMoves))
+		answer.say(terse.Only(t.saidOnly, onlyMadeMoves))
 	}
 	if own.WalkAway != nil {
 		answer.say(t.w.Do([]string{t.reader}, "walks", "walk") + " away below " + text.Points(*own.WalkAway) + ".")
@@ -77,12 +78,12 @@ func (t *Talks) forParty(roleRule string, caveat []doc.Block) []doc.Block {
 		}
 	}
 	for i, brief := range []string{t.s.Brief, own.Brief} {
-		if paragraphs := each(wording.Paragraphs(brief), func(p string) doc.Block { return doc.Say(doc.Prose, p) }); paragraphs != nil {
+		if paragraphs := terse.Each(wording.Paragraphs(brief), func(p string) doc.Block { return doc.Say(doc.Prose, p) }); paragraphs != nil {
 			page = append(append(page, heading([]string{"What everyone knows", t.w.Whose(t.reader) + " brief"}[i], "")), paragraphs...)
 		}
 	}
 	page = slices.Concat(page, caveat, t.happened(), t.otherMoves())
-	section("The plans"+only(!t.saidOnly, ", with simulated votes"), t.papersTable(t.openPapers()))
+	section("The plans"+terse.Only(!t.saidOnly, ", with simulated votes"), t.papersTable(t.openPapers()))
 	section("As we understand your position", t.ownLimits(own))
 	if len(own.Scores) > 0 || roleRule != "" {
 		section("The terms and their values", t.scoreSheet(own))
@@ -93,7 +94,7 @@ func (t *Talks) forParty(roleRule string, caveat []doc.Block) []doc.Block {
 	} else if !t.saidOnly {
 		holds += " A vote marked “would” is simulated: nobody has said it."
 	}
-	notes := filled(only(t.s.Basis != "", t.s.Basis+"."), holds, roleRule, strings.Join(t.rules(), " "), strings.Join(t.links(), " "))
+	notes := filled(terse.Only(t.s.Basis != "", t.s.Basis+"."), holds, roleRule, strings.Join(t.rules(), " "), strings.Join(t.links(), " "))
 	return append(page, heading("What this rests on", ""), doc.List(notes))
 }
 
@@ -102,17 +103,17 @@ const onlyMadeMoves = "This counts only the moves that were made."
 // passed is the answer in a party's version: what the table has seen. An overview replaces it if there is one.
 func (t *Talks) passed() Answer {
 	var a Answer
-	if signed := filter(t.papers, t.isSigned); signed != nil {
+	if signed := terse.Filter(t.papers, t.isSigned); signed != nil {
 		a.Headline = t.adopted(signed)
 		a.say(onlyMadeMoves)
 		return a
 	}
-	if adopted := filter(t.papers, func(p *paper) bool { return p.agreement() != nil }); adopted != nil {
+	if adopted := terse.Filter(t.papers, func(p *paper) bool { return p.agreement() != nil }); adopted != nil {
 		a.Headline = "With the simulated votes, " + t.allNamed(adopted, "and") + " would be adopted."
 		return a
 	}
 	a.Headline = nonePassed(len(t.papers))
-	a.say(only(t.saidOnly && len(t.papers) > 0, onlyMadeMoves))
+	a.say(terse.Only(t.saidOnly && len(t.papers) > 0, onlyMadeMoves))
 	return a
 }
 

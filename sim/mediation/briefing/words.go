@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -52,26 +53,10 @@ func (t *Talks) articles(ids ...string) string { return standing.Articles(&t.s.C
 
 // scoresOf returns the lines of a party's score sheet that are about a term.
 func scoresOf(s *model.Scenario, party, term string) []model.Score {
-	return filter(feasible.PartyOf(s, party).Scores, func(x model.Score) bool { return x.Term == term })
+	return terse.Filter(feasible.PartyOf(s, party).Scores, func(x model.Score) bool { return x.Term == term })
 }
 
-func filter[T any](all []T, keep func(T) bool) (kept []T) {
-	for _, x := range all {
-		if keep(x) {
-			kept = append(kept, x)
-		}
-	}
-	return kept
-}
-
-func count[T any](all []T, is func(T) bool) int { return len(filter(all, is)) }
-
-func each[T, U any](all []T, make func(T) U) (made []U) {
-	for _, x := range all {
-		made = append(made, make(x))
-	}
-	return made
-}
+func count[T any](all []T, is func(T) bool) int { return len(terse.Filter(all, is)) }
 
 func byKey[T any](all []T, key func(T) string) map[string]T {
 	m := map[string]T{}
@@ -81,21 +66,13 @@ func byKey[T any](all []T, key func(T) string) map[string]T {
 	return m
 }
 
-// only returns some words if a condition holds, and else "".
-func only(holds bool, words string) string {
-	if holds {
-		return words
-	}
-	return ""
-}
-
 // counted writes "one change" or "two changes".
 func counted(n int, one string) string {
-	return standing.Number(n) + " " + standing.Plural(n, one, one+"s")
+	return standing.Number(n) + " " + terse.Plural(n, one, one+"s")
 }
 
 // filled returns the texts that are not empty.
-func filled(all ...string) []string { return filter(all, func(s string) bool { return s != "" }) }
+func filled(all ...string) []string { return terse.Filter(all, func(s string) bool { return s != "" }) }
 
 // mostItems is how many items a sentence lists. The others are counted.
 const mostItems = 8

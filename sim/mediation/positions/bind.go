@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/mediation/grid"
 	"github.com/parley-sim/parley/sim/mediation/matrix"
@@ -86,14 +87,6 @@ func (b *binder) oldDrafts() []*Draft {
 	return slices.DeleteFunc(slices.Clone(b.old.Drafts), func(d *Draft) bool { return len(d.Choices) == 0 })
 }
 
-func each[T, U any](all []T, of func(T) U) []U {
-	result := make([]U, len(all))
-	for i, x := range all {
-		result[i] = of(x)
-	}
-	return result
-}
-
 // traits is what an article can be known by.
 type traits struct {
 	number, values string // values is "" for a flag: all flags have the same
@@ -104,15 +97,15 @@ func traitsOf(a *Article) traits {
 	number, heading := matrix.Split(&a.Term)
 	t := traits{number: number, words: wordsOf(heading)}
 	if a.Kind != terms.KindFlag {
-		t.values = strings.Join(slices.Sorted(slices.Values(each(a.Rows, func(row Row) string { return key(row.Label) }))), "\n")
+		t.values = strings.Join(slices.Sorted(slices.Values(terse.Each(a.Rows, func(row Row) string { return key(row.Label) }))), "\n")
 	}
 	return t
 }
 
 func (b *binder) pairArticles() {
 	title := func(a *Article) string { return a.Title }
-	now, old := each(b.Articles, traitsOf), each(b.old.Articles, traitsOf)
-	for i, j := range b.pair("term", each(b.Articles, title), each(b.old.Articles, title), func(i, j int) likeness {
+	now, old := terse.Each(b.Articles, traitsOf), terse.Each(b.old.Articles, traitsOf)
+	for i, j := range b.pair("term", terse.Each(b.Articles, title), terse.Each(b.old.Articles, title), func(i, j int) likeness {
 		words, values := compareWords(now[i].words, old[j].words), now[i].values != "" && now[i].values == old[j].values
 		number, place := now[i].number != "" && now[i].number == old[j].number, i == j && len(now) == len(old)
 		switch {
@@ -150,9 +143,9 @@ func (b *binder) column(p *Party, isOld bool) string {
 
 func (b *binder) pairParties() {
 	name := func(p *Party) string { return p.Name }
-	now, old := each(b.Parties, name), each(b.old.Parties, name)
-	cells, oldCells := each(b.Parties, func(p *Party) string { return b.column(p, false) }), each(b.old.Parties, func(p *Party) string { return b.column(p, true) })
-	words, oldWords, all := each(now, wordsOf), each(old, wordsOf), len(now) >= b.voters()
+	now, old := terse.Each(b.Parties, name), terse.Each(b.old.Parties, name)
+	cells, oldCells := terse.Each(b.Parties, func(p *Party) string { return b.column(p, false) }), terse.Each(b.old.Parties, func(p *Party) string { return b.column(p, true) })
+	words, oldWords, all := terse.Each(now, wordsOf), terse.Each(old, wordsOf), len(now) >= b.voters()
 	for i, j := range b.pair("party", now, old, func(i, j int) likeness {
 		switch l, replaces := compareWords(words[i], oldWords[j]), all && !b.old.Parties[j].noVote; {
 		case replaces && cells[i] != "" && cells[i] == oldCells[j]:
@@ -173,8 +166,8 @@ func (b *binder) pairParties() {
 func (b *binder) pairDrafts() {
 	title := func(d *Draft) string { return d.Title }
 	texts := func(all []*Draft, isOld bool) []string {
-		return each(all, func(d *Draft) string {
-			return strings.Join(each(b.Articles, func(a *Article) string {
+		return terse.Each(all, func(d *Draft) string {
+			return strings.Join(terse.Each(b.Articles, func(a *Article) string {
 				if isOld {
 					a = b.was[a]
 				}
@@ -183,8 +176,8 @@ func (b *binder) pairDrafts() {
 		})
 	}
 	now, old, all := texts(b.Drafts, false), texts(b.old.Drafts, true), len(b.Drafts) >= len(b.oldDrafts()) && len(b.was) == len(b.old.Articles) && !b.inWords
-	words, oldWords := each(each(b.Drafts, title), wordsOf), each(each(b.old.Drafts, title), wordsOf)
-	for i, j := range b.pair("draft", each(b.Drafts, title), each(b.old.Drafts, title), func(i, j int) likeness {
+	words, oldWords := terse.Each(terse.Each(b.Drafts, title), wordsOf), terse.Each(terse.Each(b.old.Drafts, title), wordsOf)
+	for i, j := range b.pair("draft", terse.Each(b.Drafts, title), terse.Each(b.old.Drafts, title), func(i, j int) likeness {
 		d, o := b.Drafts[i], b.old.Drafts[j]
 		switch sameAuthor := d.By != nil && o.By != nil && d.By.ID == o.By.ID; {
 		case d.isAssumed: // her words must not get into a paper that the party has tabled, unless an import made it of them
@@ -256,7 +249,7 @@ func (b *binder) noteKept() {
 	add("the party", "the parties", b.MissingVoters(b.old))
 	for _, a := range b.Articles {
 		if a.Kind != terms.KindFlag {
-			labels := each(b.kept[a], func(row Row) string { return grid.Quoted(row.Label) })
+			labels := terse.Each(b.kept[a], func(row Row) string { return grid.Quoted(row.Label) })
 			add("of "+a.name()+" the value", "of "+a.name()+" the values", slices.Compact(labels))
 		}
 	}

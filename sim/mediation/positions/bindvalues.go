@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/mediation/grid"
@@ -103,7 +104,7 @@ func (b *binder) bindList(a, old *Article) {
 	for i := 0; asMany && i < len(a.Rows); i++ {
 		isSorted = isSorted || Renamed(old.Rows[i].Label, a.Rows[i].Label) && old.hasLabel(key(a.Rows[i].Label))
 	}
-	was := b.pair("value", each(a.Rows, label), each(old.Rows, label), func(i, j int) likeness {
+	was := b.pair("value", terse.Each(a.Rows, label), terse.Each(old.Rows, label), func(i, j int) likeness {
 		switch {
 		case a.Kind == terms.KindFlag && old.Kind == terms.KindFlag && a.Rows[i].Value == old.Rows[j].Value:
 			return same
@@ -147,7 +148,7 @@ func (b *binder) bindList(a, old *Article) {
 			order[i] = i
 		}
 		slices.SortFunc(order, func(i, j int) int { return place(i) - place(j) })
-		rows, from = each(order, func(i int) Row { return rows[i] }), each(order, func(i int) int { return from[i] })
+		rows, from = terse.Each(order, func(i int) Row { return rows[i] }), terse.Each(order, func(i int) int { return from[i] })
 	}
 	a.Kind = terms.KindChoice // so that the rows count as a list while they move
 	b.rearrange(a, rows, from)

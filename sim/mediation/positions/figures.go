@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/mediation/grid"
@@ -115,7 +116,7 @@ var numberAndUnit = grid.Pattern(`([$€£]?)\p{Nd}[\p{Nd}.,]*[ -]?(%|\pL*)`)
 // unitsIn returns what each number in some words counts: the currency before it, or the word after it.
 func unitsIn(words string) []string {
 	const most = 10
-	units := each(numberAndUnit().FindAllStringSubmatch(words, most), func(m []string) string { return cmp.Or(m[1], strings.TrimSuffix(m[2], "s")) })
+	units := terse.Each(numberAndUnit().FindAllStringSubmatch(words, most), func(m []string) string { return cmp.Or(m[1], strings.TrimSuffix(m[2], "s")) })
 	slices.Sort(units)
 	return slices.Compact(units)
 }

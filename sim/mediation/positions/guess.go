@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim/mediation/grid"
 	"github.com/parley-sim/parley/sim/mediation/remarks"
 )
@@ -60,7 +61,7 @@ func guessWith(t table, o Options) (shape, Mistakes) {
 		c.isChosen = true
 	}
 	plain := func(c *Column) Column { return *c }
-	return shape{x.layout, x.header, x.body, each(x.columns, plain), each(names, plain), x.notes, x.doubt}, x.mistakes
+	return shape{x.layout, x.header, x.body, terse.Each(x.columns, plain), terse.Each(names, plain), x.notes, x.doubt}, x.mistakes
 }
 
 // rolesOfNames gives roles to the names in a column of parties, since a row can also be a draft or have notes.
@@ -172,7 +173,7 @@ func (x *guesser) between(left, right int) []*Column {
 func (x *guesser) after(c *Column) []*Column { return x.between(c.at, len(x.columns)) }
 
 func headingsOf(columns []*Column) []string {
-	return each(columns, func(c *Column) string { return c.Heading })
+	return terse.Each(columns, func(c *Column) string { return c.Heading })
 }
 
 // texts returns the cells below the heading of a column that are not empty.

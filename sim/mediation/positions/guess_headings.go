@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim/mediation/grid"
 	"github.com/parley-sim/parley/sim/mediation/remarks"
 	"github.com/parley-sim/parley/sim/report/sheet"
@@ -232,5 +233,5 @@ func (x *guesser) hasSecondHeader() bool {
 		}
 	}
 	canBeTitle := rank(above) < named && x.look(x.g.Texts(x.header)[1:]) != likeParties
-	return aspects || filledIn(each(names, key)) > 1 && (hasGroups || canBeTitle || x.look(names) == likeParties)
+	return aspects || filledIn(terse.Each(names, key)) > 1 && (hasGroups || canBeTitle || x.look(names) == likeParties)
 }

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim/mediation/grid"
 	"github.com/parley-sim/parley/sim/mediation/remarks"
 )
@@ -259,7 +260,7 @@ func (x *guesser) hasLikeRows(lead *Column, beside []*Column) bool {
 
 // arePositions reports whether what was taken for headings is a row of positions. The first can be a value.
 func arePositions(headings []*Column) bool {
-	rest := each(headingsOf(headings[1:]), key)
+	rest := terse.Each(headingsOf(headings[1:]), key)
 	isWord := func(head string) bool { return !isMark(head) }
 	isOurs := func(head string) bool { return isPosition(head) && !redLineHead().MatchString(head) }
 	return len(rest) > 0 && !slices.ContainsFunc(rest, isWord) || slices.ContainsFunc(rest, isOurs)

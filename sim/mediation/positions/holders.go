@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/parley-sim/parley/node/support/terse"
 )
 
 // holder is whose positions a column in words has: a party, a draft, or nobody.
@@ -104,7 +106,7 @@ func (h *holder) names(short bool) []string {
 	all := []string{strings.Join(wordsOf(before), " "), strings.Join(wordsOf(inside), " ")}
 	capitalised := slices.DeleteFunc(strings.Fields(before), func(word string) bool { return !unicode.IsUpper([]rune(word)[0]) })
 	if words := wordsOf(strings.Join(capitalised, " ")); len(words) > 1 {
-		initials := strings.Join(each(words, func(word string) string { return string([]rune(word)[0]) }), "")
+		initials := strings.Join(terse.Each(words, func(word string) string { return string([]rune(word)[0]) }), "")
 		all = append(all, initials, initials+"s")
 	}
 	return slices.DeleteFunc(all, func(name string) bool { return name == "" })

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/mediation/grid"
 	"github.com/parley-sim/parley/sim/text"
@@ -34,7 +35,7 @@ func (r *reader) readInWords(open []*Column) {
 		}
 	}
 	r.Articles = slices.DeleteFunc(r.Articles, x.quoteRow)
-	rows := each(r.Articles, func(a *Article) []*position { return x.positions(a.Rows[0].at) })
+	rows := terse.Each(r.Articles, func(a *Article) []*position { return x.positions(a.Rows[0].at) })
 	keys := make([][]string, len(rows))
 	for i, a := range r.Articles {
 		if !x.readRangeRow(a, rows[i]) {
@@ -302,7 +303,7 @@ func (p *Party) summaryInWords() string {
 	for a, cells := range p.Cells {
 		if len(a.Rows) > 0 && a.isRange() && slices.ContainsFunc(cells, Cell.IsLimit) {
 			bounds++
-			cells = each(cells, func(c Cell) Cell { return Cell{Accepts: c.Accepts} })
+			cells = terse.Each(cells, func(c Cell) Cell { return Cell{Accepts: c.Accepts} })
 		}
 		rest.Cells[a] = cells
 	}

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -19,7 +20,7 @@ func oldRow(old *Article, row Row) int {
 
 // keepCells fills in the rows that the sheet lacks, and what its layout cannot show.
 func (b *binder) keepCells() {
-	drafts := each(b.Drafts, func(d *Draft) *Draft { return b.old.Draft(d.ID) })
+	drafts := terse.Each(b.Drafts, func(d *Draft) *Draft { return b.old.Draft(d.ID) })
 	for a, old := range b.was {
 		b.cutAtTrades(a, old)
 		for i, row := range a.Rows {

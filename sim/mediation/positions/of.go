@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -94,9 +95,9 @@ func sheetOf(s *model.Scenario, isVersion bool) *Sheet {
 
 // TitlesWithIDs returns the names and titles that carry an id, by which they return into their scenario.
 func (sh *Sheet) TitlesWithIDs() []string {
-	parties := each(sh.Parties, func(p *Party) string { return p.Name })
-	drafts := each(sh.Drafts, func(d *Draft) string { return d.Title })
-	articles := each(sh.Articles, func(a *Article) string { return a.Title })
+	parties := terse.Each(sh.Parties, func(p *Party) string { return p.Name })
+	drafts := terse.Each(sh.Drafts, func(d *Draft) string { return d.Title })
+	articles := terse.Each(sh.Articles, func(a *Article) string { return a.Title })
 	return slices.DeleteFunc(slices.Concat(parties, drafts, articles), func(title string) bool { return !sh.withID[title] })
 }
 

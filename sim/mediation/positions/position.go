@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim/mediation/grid"
 	"github.com/parley-sim/parley/sim/mediation/remarks"
 )
@@ -37,7 +38,7 @@ var (
 
 // positions reads the cells of a row, one for each holder.
 func (x *wordReader) positions(row int) []*position {
-	all := each(x.holders, func(h *holder) *position { return x.position(h, row) })
+	all := terse.Each(x.holders, func(h *holder) *position { return x.position(h, row) })
 	at := map[*holder]*position{}
 	for _, p := range all {
 		at[p.holder] = p

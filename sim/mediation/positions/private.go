@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -110,7 +111,7 @@ func (s *Sheet) wordsByTerm(words map[*Article][]string) string {
 
 // WriteCells writes what such a key has for one term, or returns "" for nothing.
 func WriteCells(cells []string) string {
-	all := strings.Join(each(cells, scenarios.WriteText), ", ")
+	all := strings.Join(terse.Each(cells, scenarios.WriteText), ", ")
 	if len(cells) > 1 {
 		return "[" + all + "]"
 	}
@@ -123,7 +124,7 @@ func WordsFor(written []string, v *terms.Value) (words string, isBound bool) {
 	if v == nil || v.Kind != terms.KindQuantity {
 		return "", false
 	}
-	for _, cell := range each(written, remarks.Unmarked) {
+	for _, cell := range terse.Each(written, remarks.Unmarked) {
 		for _, r := range []figures{{",", false}, {".", false}, {",", true}, {".", true}} { // the scenario does not keep how its sheet wrote numbers
 			if f, ok := r.read(cell); ok && f.n == v.Quantity {
 				return text.OneLine(cell), f.bounds != nil

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/mediation/grid"
 	"github.com/parley-sim/parley/sim/mediation/remarks"
@@ -49,7 +50,7 @@ func (r *reader) findArticles() {
 	r.skipGaps()
 	r.allArticles, r.wordRows = slices.Clone(r.Articles), map[string]bool{}
 	for _, a := range r.Articles {
-		a.sheetRows = each(a.Rows, func(row Row) int { return row.at })
+		a.sheetRows = terse.Each(a.Rows, func(row Row) int { return row.at })
 	}
 	for title := range x.titled {
 		r.wordRows[title] = r.inWords

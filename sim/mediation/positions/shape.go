@@ -1,6 +1,10 @@
 package positions
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/support/terse"
+)
 
 // Layout says what a row of a sheet stands for.
 type Layout string
@@ -41,7 +45,7 @@ func (t table) withShape(s shape) table {
 }
 
 func (t *table) setColumns(columns []Column) {
-	t.columns = each(columns, func(c Column) *Column { return &c })
+	t.columns = terse.Each(columns, func(c Column) *Column { return &c })
 	t.title, t.value = -1, -1
 	if c := t.columnWith(RoleArticle); c != nil {
 		t.title = c.at

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/mediation/grid"
 	"github.com/parley-sim/parley/sim/text"
@@ -210,7 +211,7 @@ func (m *marking) note(articles int) string {
 	for i, meaning := range []string{"for%s is accepted", "against%s is refused", "neutral%s is unknown"} {
 		marks := ""
 		if m.seen[i] != nil {
-			marks = " (" + strings.Join(each(slices.Sorted(slices.Values(m.seen[i])), grid.Quoted), ", ") + ")"
+			marks = " (" + strings.Join(terse.Each(slices.Sorted(slices.Values(m.seen[i])), grid.Quoted), ", ") + ")"
 		}
 		parts = append(parts, fmt.Sprintf(meaning, marks))
 	}

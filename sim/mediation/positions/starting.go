@@ -3,6 +3,7 @@ package positions
 import (
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -28,7 +29,7 @@ func (s *Sheet) firstDraft(ids IDs) *Draft {
 func StartingText(s *model.Scenario) [][2]string {
 	sh := Whole(s)
 	made := sh.firstDraft(IDs{})
-	return each(sh.Articles, func(a *Article) [2]string { return [2]string{a.ID, made.Value(a)} })
+	return terse.Each(sh.Articles, func(a *Article) [2]string { return [2]string{a.ID, made.Value(a)} })
 }
 
 // IsStartingText reports whether a plan is the text that an import makes for a sheet without a draft,

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -59,7 +60,7 @@ func (t trade) String() string {
 	case terms.OpAtLeast:
 		values = []string{text.OneLine("at least " + scenarios.WriteNumber(t.n) + " " + t.with.Unit)}
 	default:
-		values = each(slices.DeleteFunc(slices.Clone(t.with.Rows), func(row Row) bool { return !t.allows(row) }), func(row Row) string { return row.Label })
+		values = terse.Each(slices.DeleteFunc(slices.Clone(t.with.Rows), func(row Row) bool { return !t.allows(row) }), func(row Row) string { return row.Label })
 	}
 	cell := "only with " + name + ": " + strings.Join(values, " or ")
 	if t.limit == Unsure {
@@ -120,12 +121,12 @@ func (s *Sheet) tradeOf(line []terms.Test) (home *Article, t trade) {
 	}) {
 		return nil, t
 	}
-	allowed := t.with.runs(each(t.with.Rows, func(row Row) Cell { return Cell{Accepts: !t.with.meets(row, line)} }), func(c Cell) bool { return c.Accepts })
+	allowed := t.with.runs(terse.Each(t.with.Rows, func(row Row) Cell { return Cell{Accepts: !t.with.meets(row, line)} }), func(c Cell) bool { return c.Accepts })
 	switch {
 	case len(allowed) == 0 || !slices.ContainsFunc(t.with.Rows, func(row Row) bool { return t.with.meets(row, line) }):
 		return nil, t
 	case !t.with.isRange():
-		t.labels = each(allowed, func(row Row) string { return key(row.Label) })
+		t.labels = terse.Each(allowed, func(row Row) string { return key(row.Label) })
 	case len(allowed) == 1 && allowed[0].From == t.with.Min:
 		t.op, t.n = terms.OpAtMost, allowed[0].To
 	case len(allowed) == 1 && allowed[0].To == t.with.Rows[len(t.with.Rows)-1].To:

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim/mediation/grid"
 )
 
@@ -164,7 +165,7 @@ const noPartyHere = "This row has no party. Write the name of its party here."
 // entriesByParty reads a sheet with a row for each party, and a column for each issue.
 func (t *table) entriesByParty() (entries []entry) {
 	names, issues := t.columnWith(RoleParty), t.columnsWith(RoleArticle)
-	titles := each(issues, func(c *Column) *grid.Cell {
+	titles := terse.Each(issues, func(c *Column) *grid.Cell {
 		return &grid.Cell{Row: t.g.Rows[t.body-1], Column: t.g.Columns[c.at], Text: c.owner}
 	})
 	for i := t.body; i < len(t.words) && len(t.mistakes) <= maxMistakes; i++ {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/remarks"
@@ -218,7 +219,7 @@ func WriteUnread(u model.Unread) string {
 // UnreadAfter returns the unread words of a scenario once the sheet, which must be bound, has gone into it.
 // Those stay whose cell the sheet does not have.
 func (s *Sheet) UnreadAfter(old []model.Unread) []model.Unread {
-	fresh := each(s.Unread, Unread.inScenario)
+	fresh := terse.Each(s.Unread, Unread.inScenario)
 	isFresh, wasThere := map[model.Unread]bool{}, map[model.Unread]bool{}
 	for _, u := range fresh {
 		isFresh[u] = true

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/report/sheet"
@@ -86,7 +87,7 @@ func Shown(cells []Cell) []Cell {
 func (a *Article) cellText(c Cell) string {
 	parts := []string{a.wordAndPoints(c)}
 	if c.Refuses != Firm {
-		parts = append(parts, slices.Compact(each(c.trades, trade.String))...)
+		parts = append(parts, slices.Compact(terse.Each(c.trades, trade.String))...)
 	}
 	return strings.TrimPrefix(strings.Join(parts, "; "), "; ")
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/text"
@@ -27,7 +28,7 @@ func (b *Book) Verdict(v *terms.PlanView, all []Standing, closed bool, style Sty
 	has := func(kinds ...Kind) bool {
 		return slices.ContainsFunc(all, func(x Standing) bool { return slices.Contains(kinds, x.Is) })
 	}
-	accept, nobody, adopted := Plural(yes, "accepts", "accept"), "Nobody objects. ", "Adopted."
+	accept, nobody, adopted := terse.Plural(yes, "accepts", "accept"), "Nobody objects. ", "Adopted."
 	if v.Outcome == terms.Adopted && b.IsSimulated(v) || slices.ContainsFunc(all, func(x Standing) bool { return x.Computed && x.Consents() }) {
 		accept, nobody, adopted = "would accept", "Nobody would object. ", "It would be adopted."
 	}
@@ -127,5 +128,5 @@ func (b *Book) who(ids []string, one, many string, style Style) string {
 	if n := utf8.RuneCountInString(s); len(ids) <= 2 && len(strings.Fields(s)) <= 6 && n < 48 || style.Roomy && (n < 64 || len(ids) == 1) {
 		return s
 	}
-	return text.UpperFirst(Number(len(ids))) + " " + Plural(len(ids), one, many)
+	return text.UpperFirst(Number(len(ids))) + " " + terse.Plural(len(ids), one, many)
 }

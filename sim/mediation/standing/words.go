@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/mediation/matrix"
@@ -131,15 +132,7 @@ func Articles(c *terms.Charter, ids []string) string {
 			parts[len(parts)-1], i = numbers[i]+" to "+numbers[last], last
 		}
 	}
-	return Plural(len(numbers), "term ", "terms ") + text.Join(parts, "and")
-}
-
-// Plural returns one if n is 1, else many.
-func Plural(n int, one, many string) string {
-	if n == 1 {
-		return one
-	}
-	return many
+	return terse.Plural(len(numbers), "term ", "terms ") + text.Join(parts, "and")
 }
 
 // Number writes a number up to twelve as a word, 0 as "no", and greater numbers in digits.

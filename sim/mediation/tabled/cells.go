@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/remarks"
@@ -45,7 +46,7 @@ func isInDoubt(s *model.Scenario, paper *model.Plan, x *terms.Term) bool {
 	if paper.Working || setting == nil {
 		return false
 	}
-	cells := each(unreadOf(s, paper, x.ID), func(u model.Unread) string { return u.Words })
+	cells := terse.Each(unreadOf(s, paper, x.ID), func(u model.Unread) string { return u.Words })
 	for _, p := range s.Parties {
 		if p.Written[x.ID] != nil && sponsors(s, p.Capital, paper) {
 			cells = append(cells, p.Written[x.ID]...)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
 )
@@ -11,7 +12,7 @@ import (
 // AddDomains lists what a version still tells of the values that its file allows, although nobody has tabled them.
 // The charter and the record are the version's own, so the list cannot miss what the filter has left.
 func (all *Texts) AddDomains(charter *terms.Charter, record []terms.Entry) {
-	moves := each(record, func(e terms.Entry) terms.Move { return e.Move })
+	moves := terse.Each(record, func(e terms.Entry) terms.Move { return e.Move })
 	for _, x := range charter.Terms {
 		switch {
 		case x.Kind == terms.KindSet, x.Kind == terms.KindQuantity && keepsEnds(&x, moves):
@@ -32,8 +33,8 @@ func (all *Texts) AddDomain(x *terms.Term) {
 		all.Add("Scale of "+quoted(x.Name()), scale)
 		return
 	}
-	options := each(x.Options, func(id string) string { return x.Label(terms.Choice(id)) })
-	values := slices.Concat(options, each(x.Durations, terms.Duration.String), x.Members)
+	options := terse.Each(x.Options, func(id string) string { return x.Label(terms.Choice(id)) })
+	values := slices.Concat(options, terse.Each(x.Durations, terms.Duration.String), x.Members)
 	all.Add("Values of "+quoted(x.Name()), strings.Join(values, "; "))
 }
 

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -27,7 +28,7 @@ func TestNothingOfTheLibraryIsKeptBack(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		moves := each(scripted(s), func(m terms.Move) takenMove { return takenMove{Move: m} })
+		moves := terse.Each(scripted(s), func(m terms.Move) takenMove { return takenMove{Move: m} })
 		for _, note := range privateIn(s, model.Everyone, moves).keptBack(s) {
 			t.Errorf("%s: %s", file, note)
 		}

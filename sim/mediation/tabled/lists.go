@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -52,17 +53,17 @@ func (all lists) test(x terms.Test) terms.Test {
 	return listed
 }
 
-func (all lists) tests(limit []terms.Test) []terms.Test { return each(limit, all.test) }
+func (all lists) tests(limit []terms.Test) []terms.Test { return terse.Each(limit, all.test) }
 
 func (all lists) party(p model.Party) model.Party {
-	p.Scores = each(p.Scores, func(s model.Score) model.Score {
+	p.Scores = terse.Each(p.Scores, func(s model.Score) model.Score {
 		s.Test = all.test(s.Test)
 		return s
 	})
 	if p.Policy != nil {
 		p.Policy = new(*p.Policy)
 		for _, limits := range []*[][]terms.Test{&p.Policy.RedLines, &p.Policy.Needs, &p.Policy.Accepts} {
-			*limits = each(*limits, all.tests)
+			*limits = terse.Each(*limits, all.tests)
 		}
 	}
 	return p

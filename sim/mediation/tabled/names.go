@@ -1,6 +1,7 @@
 package tabled
 
 import (
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -8,18 +9,6 @@ import (
 // names is called with each article and value that something names, and returns what stands in its place.
 // For an article alone, the value is the zero Value. The methods return copies.
 type names func(term string, v terms.Value) (string, terms.Value)
-
-// each keeps nil apart from an empty list, as JSON does.
-func each[T, U any](all []T, of func(T) U) []U {
-	if all == nil {
-		return nil
-	}
-	result := make([]U, len(all))
-	for i, x := range all {
-		result[i] = of(x)
-	}
-	return result
-}
 
 func (n names) term(id string) string {
 	if id != "" {
@@ -34,7 +23,7 @@ func (n names) setting(x terms.Setting) terms.Setting {
 }
 
 func (n names) test(x terms.Test) terms.Test {
-	x.Values = each(x.Values, func(v terms.Value) terms.Value {
+	x.Values = terse.Each(x.Values, func(v terms.Value) terms.Value {
 		_, v = n(x.Term, v)
 		return v
 	})
@@ -42,10 +31,10 @@ func (n names) test(x terms.Test) terms.Test {
 	return x
 }
 
-func (n names) tests(all []terms.Test) []terms.Test { return each(all, n.test) }
+func (n names) tests(all []terms.Test) []terms.Test { return terse.Each(all, n.test) }
 
 func (n names) condition(c terms.Condition) terms.Condition {
-	c.All, c.Any = each(c.All, n.condition), each(c.Any, n.condition)
+	c.All, c.Any = terse.Each(c.All, n.condition), terse.Each(c.Any, n.condition)
 	c.Pledged = n.term(c.Pledged)
 	if c.Test != nil {
 		c.Test = new(n.test(*c.Test))
@@ -54,18 +43,18 @@ func (n names) condition(c terms.Condition) terms.Condition {
 }
 
 func (n names) draft(d terms.Draft) terms.Draft {
-	d.Terms = each(d.Terms, n.setting)
-	d.Requires = each(d.Requires, n.condition)
+	d.Terms = terse.Each(d.Terms, n.setting)
+	d.Requires = terse.Each(d.Requires, n.condition)
 	d.LastsTerm = n.term(d.LastsTerm)
-	d.LongestOf = each(d.LongestOf, func(l terms.Lifetime) terms.Lifetime {
+	d.LongestOf = terse.Each(d.LongestOf, func(l terms.Lifetime) terms.Lifetime {
 		l.Term = n.term(l.Term)
 		if l.While != nil {
 			l.While = new(n.condition(*l.While))
 		}
 		return l
 	})
-	d.Steps = each(d.Steps, func(s terms.Step) terms.Step {
-		s.Requires = each(s.Requires, n.condition)
+	d.Steps = terse.Each(d.Steps, func(s terms.Step) terms.Step {
+		s.Requires = terse.Each(s.Requires, n.condition)
 		s.AfterTerm, s.WithinTerm = n.term(s.AfterTerm), n.term(s.WithinTerm)
 		return s
 	})
@@ -84,19 +73,19 @@ func (n names) move(m terms.Move) terms.Move {
 		m.Value = &v
 	}
 	m.Term = n.term(m.Term)
-	m.Set = each(m.Set, n.setting)
-	m.Drop, m.Citing, m.Of = each(m.Drop, n.term), each(m.Citing, n.term), each(m.Of, n.term)
+	m.Set = terse.Each(m.Set, n.setting)
+	m.Drop, m.Citing, m.Of = terse.Each(m.Drop, n.term), terse.Each(m.Citing, n.term), terse.Each(m.Of, n.term)
 	return m
 }
 
 func (n names) party(p model.Party) model.Party {
-	p.Scores = each(p.Scores, func(s model.Score) model.Score {
+	p.Scores = terse.Each(p.Scores, func(s model.Score) model.Score {
 		s.Term, s.Test = n.term(s.Term), n.test(s.Test)
 		return s
 	})
 	if p.Policy != nil {
 		own := *p.Policy
-		own.RedLines, own.Needs, own.Accepts = each(own.RedLines, n.tests), each(own.Needs, n.tests), each(own.Accepts, n.tests)
+		own.RedLines, own.Needs, own.Accepts = terse.Each(own.RedLines, n.tests), terse.Each(own.Needs, n.tests), terse.Each(own.Accepts, n.tests)
 		own.Joins = nil // its pledges are in the record
 		p.Policy = &own
 	}

@@ -3,6 +3,7 @@ package tabled
 import (
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/text"
@@ -45,7 +46,7 @@ func (t *Table) showPosition(p *model.Policy) {
 	isKeptOut := func(x terms.Test) bool { return t.isKeptOut(x.Term) }
 	show.tests(slices.DeleteFunc(slices.Concat(slices.Concat(p.Needs, p.Accepts)...), isKeptOut))
 	for _, line := range p.RedLines {
-		if cut := each(line, t.cutTest); !slices.ContainsFunc(cut, isEmpty) {
+		if cut := terse.Each(line, t.cutTest); !slices.ContainsFunc(cut, isEmpty) {
 			show.tests(cut)
 		}
 	}
@@ -70,7 +71,7 @@ func (t *Table) cutParty(p model.Party, hasTexts bool) model.Party {
 	}
 	cut := func(limits [][]terms.Test, keepAll, isRedLine bool) (kept [][]terms.Test) {
 		for _, limit := range limits {
-			limit = each(limit, t.cutTest)
+			limit = terse.Each(limit, t.cutTest)
 			isInWords := t.position != nil || t.own.Written[limit[0].Term] != nil
 			isAlone := isRedLine && !isInWords && len(limit) == 1 && t.needed.has(name{term: limit[0].Term})
 			if keepAll || isAlone || !slices.ContainsFunc(limit, func(x terms.Test) bool { return !t.canHold(x) }) {
@@ -80,7 +81,7 @@ func (t *Table) cutParty(p model.Party, hasTexts bool) model.Party {
 		return kept
 	}
 	own := *p.Policy
-	singles := each(slices.Concat(own.Accepts...), func(x terms.Test) []terms.Test { return []terms.Test{x} })
+	singles := terse.Each(slices.Concat(own.Accepts...), func(x terms.Test) []terms.Test { return []terms.Test{x} })
 	own.RedLines, own.Needs, own.Accepts = cut(own.RedLines, false, true), cut(own.Needs, hasTexts, false), cut(singles, false, false)
 	p.Policy = &own
 	return p

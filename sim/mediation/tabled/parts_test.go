@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -96,7 +97,7 @@ func TestARangeComesFromItsNumbers(t *testing.T) {
 		{-501, 500, 7, []terms.Number{-4}, "-4..10"},
 		{1, 4, 1, []terms.Number{2}, "1..4"},
 	} {
-		table := &Table{numbers: map[string][]terms.Number{"x": each(c.numbers, func(n terms.Number) terms.Number { return n * terms.One })}}
+		table := &Table{numbers: map[string][]terms.Number{"x": terse.Each(c.numbers, func(n terms.Number) terms.Number { return n * terms.One })}}
 		x := terms.Term{ID: "x", Kind: terms.KindQuantity, Min: c.min * terms.One, Max: c.max * terms.One, Step: c.step * terms.One}
 		if table.cutRange(&x); fmt.Sprint(x.Min, "..", x.Max) != c.want {
 			t.Errorf("%+v: got %s..%s", c, x.Min, x.Max)
@@ -180,9 +181,9 @@ func TestNamesInAVersion(t *testing.T) {
 		got  any
 		want string
 	}{
-		{strings.Join(each(s.Charter.Terms, describe), ";"), `talks-2 "Talks" [often-2 often renamed untabled-1-2] ["Often" "Very often" "Plain" "Untabled value 1"] ;` +
+		{strings.Join(terse.Each(s.Charter.Terms, describe), ";"), `talks-2 "Talks" [often-2 often renamed untabled-1-2] ["Often" "Very often" "Plain" "Untabled value 1"] ;` +
 			`untabled-1-2 "Untabled article 1" [] [] ;watch "" [un] [] ;zone "" [] [] ;untabled-1 "" [] [] `},
-		{strings.Join(each(table.Move(terms.Move{Charter: &whole.Charter}).Charter.Terms[2:4], describe), ";"),
+		{strings.Join(terse.Each(table.Move(terms.Move{Charter: &whole.Charter}).Charter.Terms[2:4], describe), ";"),
 			`watch "" [un untabled] ["un" "Untabled value"] ;zone "" [untabled untabled-2] ["Untabled value" "Untabled value"] `},
 		{len(whole.Charter.Terms), "6"},
 		{s.Plans[0].Draft.Terms, "[{talks-2 often-2} {untabled-1 true} {watch un}]"},

@@ -30,6 +30,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -161,10 +162,10 @@ func (t *Table) Cut(s *model.Scenario) {
 	for _, m := range t.moves {
 		t.note(t.withOptions(m.Move), m.byPolicy)
 	}
-	t.position = each(t.position, names(t.lists.option).setting)
+	t.position = terse.Each(t.position, names(t.lists.option).setting)
 	t.dropUnits(s)
-	s.Charter.Terms = each(s.Charter.Terms, t.addOptions)
-	s.Parties = each(s.Parties, func(p model.Party) model.Party {
+	s.Charter.Terms = terse.Each(s.Charter.Terms, t.addOptions)
+	s.Parties = terse.Each(s.Parties, func(p model.Party) model.Party {
 		if p.Capital == t.reader {
 			p = t.lists.party(withoutLimits(p, t.lacksLimits))
 			t.showPosition(p.Policy)
@@ -174,8 +175,8 @@ func (t *Table) Cut(s *model.Scenario) {
 	})
 	t.unname()
 	t.cutTerms(s)
-	s.Parties = each(each(s.Parties, names(t.rename).party), t.cutWords)
-	s.Plans = each(s.Plans, func(p model.Plan) model.Plan {
+	s.Parties = terse.Each(terse.Each(s.Parties, names(t.rename).party), t.cutWords)
+	s.Plans = terse.Each(s.Plans, func(p model.Plan) model.Plan {
 		p.Draft = names(t.rename).draft(t.draft(p.ID, p.Draft))
 		return p
 	})
@@ -208,7 +209,7 @@ func (t *Table) Move(m terms.Move) terms.Move {
 }
 
 // Position returns the position that is assumed of the reader, as the version has it.
-func (t *Table) Position() []terms.Setting { return each(t.position, names(t.rename).setting) }
+func (t *Table) Position() []terms.Setting { return terse.Each(t.position, names(t.rename).setting) }
 
 // Term returns the id of an article in the version, or "" if that does not have it.
 func (t *Table) Term(id string) string { return t.ids[name{term: id}] }

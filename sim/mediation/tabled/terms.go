@@ -7,6 +7,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -100,7 +101,7 @@ func isSpelling(a, b string) bool {
 // dropUnits takes the unit from a range that is not tabled, if only the cells of others have given it that:
 // it can be any words that follow a number. Call it before the reader's position is shown.
 func (t *Table) dropUnits(s *model.Scenario) {
-	s.Charter.Terms = each(s.Charter.Terms, func(x terms.Term) terms.Term {
+	s.Charter.Terms = terse.Each(s.Charter.Terms, func(x terms.Term) terms.Term {
 		article := name{term: x.ID}
 		isOfOthers := t.written.has(article) && !t.shown.has(article) && !hasUnit(t.own, &x)
 		if isOfOthers || slices.Contains(t.private.units, x.ID) {
@@ -137,7 +138,7 @@ func (t *Table) cutRange(x *terms.Term) {
 	if x.Kind != terms.KindQuantity {
 		return
 	}
-	if keepsEnds(x, each(t.moves, func(m takenMove) terms.Move { return m.Move })) {
+	if keepsEnds(x, terse.Each(t.moves, func(m takenMove) terms.Move { return m.Move })) {
 		return
 	}
 	numbers, step := append(t.numbers[x.ID], 0), max(x.Step, 1)
@@ -166,7 +167,7 @@ func withTwoOptions(x terms.Term) terms.Term {
 		taken[option] = true
 	}
 	for x.Kind == terms.KindChoice && len(x.Options) < 2 {
-		titles := each(x.Options, func(o string) string { return x.Label(terms.Choice(o)) })
+		titles := terse.Each(x.Options, func(o string) string { return x.Label(terms.Choice(o)) })
 		x.Options, x.Titles = append(slices.Clip(x.Options), taken.free("untabled")), append(titles, "Untabled value")
 	}
 	return x

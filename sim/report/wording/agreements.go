@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/text"
@@ -129,8 +130,8 @@ func (w Words) AboutAgreement(p *account.Plan) []Line {
 // ReplacementNotes names the capitals for which replacements wait, or waited in vain.
 // Like [Words.Book], it is for Parley's own packages.
 func (w Words) ReplacementNotes(all []account.Replacement) []string {
-	return Each(all, func(x account.Replacement) string {
-		missing := text.Join(Each(x.Missing, w.NameAmid), "or")
+	return terse.Each(all, func(x account.Replacement) string {
+		missing := text.Join(terse.Each(x.Missing, w.NameAmid), "or")
 		if x.IsMissed {
 			ended := w.Plan(x.Successor) + " ended without replacing " + w.Plan(x.Old)
 			return ended + ": at that time, it did not bind " + missing + "."
@@ -154,7 +155,7 @@ var Exits = map[string]map[string]string{
 
 // Whoever leaves no doubt about who the capitals are. If they are many, it can name the others.
 func (w Words) Whoever(ids []string) string {
-	others := Without(Each(w.Charter.Capitals, func(c terms.Capital) string { return c.ID }), ids)
+	others := Without(terse.Each(w.Charter.Capitals, func(c terms.Capital) string { return c.ID }), ids)
 	switch {
 	case len(ids) <= maxNames || len(others) >= len(ids) || w.Verbose:
 		return w.Amid(ids)
@@ -342,7 +343,7 @@ func (w Words) StepState(x *terms.StepView, a *terms.Agreement) string {
 		state += "; deadline moved to " + w.Until(x.Moved) + " " + w.byConsent(w.deadlines[Duty{x.ID, x.By}].movedBy)
 	}
 	if x.Facts.Uncounted {
-		state += Only(x.Every != 0, "; the last period was missed") + "; not counted, because the agreement ended at the same time"
+		state += terse.Only(x.Every != 0, "; the last period was missed") + "; not counted, because the agreement ended at the same time"
 	}
 	if end := a.Facts.Ending; x.Exempt && x.Is != terms.StepDone && (end == nil || !slices.Contains(end.With, x.By)) {
 		state += "; the obligation can be completed without this capital"

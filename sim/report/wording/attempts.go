@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 )
@@ -38,7 +39,7 @@ func MoveNounTo(m *terms.Move, version int) string { return MoveNoun(m) + toVers
 
 func toVersion(m *terms.Move, version int) string {
 	preposition := cmp.Or(map[terms.Verb]string{terms.VerbVeto: "of", terms.VerbAbstain: "on"}[m.Verb], "to")
-	return Only(version > 0, fmt.Sprint(" ", preposition, " version ", version))
+	return terse.Only(version > 0, fmt.Sprint(" ", preposition, " version ", version))
 }
 
 var saidNo = map[terms.Verb]string{terms.VerbVeto: "vetoed", terms.VerbObject: "objected to", terms.VerbAbstain: "abstained on"}
@@ -74,12 +75,12 @@ func (w Words) attempt(a account.Answer, who []string) string {
 		return it + " had held back " + its + " consent"
 	case account.AttemptRefused:
 		refused := owned(&a.Refused.Move) + toVersion(&a.Refused.Move, a.OldVersion(a.Refused))
-		refused += Only(a.Early, " in an earlier stage")
+		refused += terse.Only(a.Early, " in an earlier stage")
 		came := " came"
 		if w.Book.KnowsOnlyRecord() { // the capital may have tried in time
 			came = " reached the record"
 		}
-		refused += Only(a.Late, came+" after the vote had closed, and")
+		refused += terse.Only(a.Late, came+" after the vote had closed, and")
 		if len(who) > 1 {
 			return refused + " were refused"
 		}
@@ -245,7 +246,7 @@ func (w Words) sameArticles(v *terms.PlanView, a account.Answer) string {
 		y := settingOf(v.Terms, x.Term)
 		return y == nil || !y.Value.Equal(x.Value)
 	}
-	return Only(len(then) == len(v.Terms) && !slices.ContainsFunc(then, isGone), ", which has the same terms")
+	return terse.Only(len(then) == len(v.Terms) && !slices.ContainsFunc(then, isGone), ", which has the same terms")
 }
 
 // noChanceLines names the capitals whose silence counted as consent although they had no chance to answer.
@@ -258,7 +259,7 @@ func (w Words) noChanceLines(s account.Stage) []string {
 	capitalOf := func(a account.Answer) string { return a.Capital }
 	return Grouped(slices.DeleteFunc(slices.Clone(s.Answers), isLeftOut), capitalOf, func(a account.Answer, who []string) string {
 		lead := w.ListAll(who) + " had no chance to vote"
-		nodes := w.Its(who) + " node" + Only(len(who) > 1, "s")
+		nodes := w.Its(who) + " node" + terse.Only(len(who) > 1, "s")
 		hindrance := account.NoChance(a)
 		switch {
 		case len(hindrance.By) == 0: // as in a report that hides the nodes

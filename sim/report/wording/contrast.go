@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/explain/contrast"
@@ -42,7 +43,7 @@ func (t Contraster) effectAndReason() (effect, reason string) {
 	if first := t.C.Effect(); len(causes) == 0 && first != nil {
 		causes = []contrast.Row{*first}
 	}
-	effect = text.OneLine(strings.Join(Each(causes, func(r contrast.Row) string { return t.effect(&r) }), ", and "))
+	effect = text.OneLine(strings.Join(terse.Each(causes, func(r contrast.Row) string { return t.effect(&r) }), ", and "))
 	direct := t.C.Direct()
 	if direct == nil || len(causes) == 0 {
 		return effect, effect
@@ -93,7 +94,7 @@ func (t Contraster) moves(all []*terms.Move) string {
 	isOther := func(x *terms.Move) bool {
 		return x.Verb != m.Verb || x.Plan != m.Plan || x.Step != m.Step || x.Term != m.Term
 	}
-	capitals := Each(all, func(x *terms.Move) string { return x.Capital })
+	capitals := terse.Each(all, func(x *terms.Move) string { return x.Capital })
 	plural := cmp.Or(irregularPlurals[m.Verb], MoveNoun(m)+"s")
 	switch {
 	case len(all) == 1:
@@ -129,9 +130,9 @@ func (t Contraster) cell(r *contrast.Row, side int) string {
 	case r.Kind == contrast.Later && c.Until > c.At:
 		return t.Since(c.At) + " to " + t.Since(c.Until)
 	case c.State == contrast.NotMade:
-		return "not made" + Only(c.Remark != contrast.NoRemark, ": "+t.remark(c))
+		return "not made" + terse.Only(c.Remark != contrast.NoRemark, ": "+t.remark(c))
 	case c.State == contrast.Uncommitted:
-		return "never committed" + Only(c.Remark != contrast.NoRemark, ": "+t.remark(c))
+		return "never committed" + terse.Only(c.Remark != contrast.NoRemark, ": "+t.remark(c))
 	case c.Remark == contrast.Needed:
 		return "refused: " + t.remark(c)
 	case c.Remark != contrast.NoRemark:
@@ -231,7 +232,7 @@ func (t Contraster) outcome(side int) string {
 	isOfCourse := change != account.Unchanged && change != account.ChangedText && change != account.ChangedBound
 	hasOtherLength := a.Until != b.Until && a.Until.Sub(a.Since) != b.Until.Sub(b.Since)
 	if isOfCourse || hasOtherLength || a.Status != b.Status {
-		extensions := Only(a.Extensions != b.Extensions, ", after "+text.Count(a.Extensions, "extension"))
+		extensions := terse.Only(a.Extensions != b.Extensions, ", after "+text.Count(a.Extensions, "extension"))
 		lines = append(lines, "then "+state+rest+extensions, t.otherCourse(v, change))
 	}
 	return strings.Join(Without(append(lines, strings.TrimSpace(t.WhoIsBound(v, other))), []string{""}), "\n")
@@ -256,7 +257,7 @@ func (t Contraster) otherCourse(v *terms.PlanView, change account.Change) string
 // shortfall continues an outcome with who vetoed the plan, as the line "Result" does, or with the consents that it lacked.
 func (t Contraster) shortfall(p *account.Plan) string {
 	if p.VetoedBy != nil {
-		return Only(p.View.Outcome == terms.Rejected, ":\nVETOED") + " by " + t.Amid(p.VetoedBy)
+		return terse.Only(p.View.Outcome == terms.Rejected, ":\nVETOED") + " by " + t.Amid(p.VetoedBy)
 	}
 	if yes, needed := t.ConsentsLacking(p.View); needed > 0 {
 		return fmt.Sprintf("\n(%d of the %s needed)", yes, text.Count(needed, "consent"))

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/explain/contrast"
@@ -49,7 +50,7 @@ func (t Contraster) ChangedBy(p *account.Plan) (clause string, named []*account.
 	default:
 		return t.Located(p.Timely()) + " " + t.firstDifference(p), p.Timely()
 	}
-	return t.Located(named) + Only(p.Share == account.AllNeeded, t.Jointly(named)) + " " + t.delay(r, named), named
+	return t.Located(named) + terse.Only(p.Share == account.AllNeeded, t.Jointly(named)) + " " + t.delay(r, named), named
 }
 
 // delayedRow returns the row that has just the deciding moves, if the culprits have delayed them. Without
@@ -108,7 +109,7 @@ func (w Words) Located(all []*account.Failure) string {
 	}
 	lines := w.LinesOf(all)
 	isInFile := len(lines) > 0 && !slices.Contains(lines, 0)
-	return w.Failures(all) + Only(isInFile, " ("+strings.Join(Each(lines, w.PlaceOfLine), ", ")+")")
+	return w.Failures(all) + terse.Only(isInFile, " ("+strings.Join(terse.Each(lines, w.PlaceOfLine), ", ")+")")
 }
 
 // OtherOutcome says how the plan ends in the other run. If only that run adopts it, the adoption is the difference.
@@ -164,7 +165,7 @@ func (w Words) changedThrough(p *account.Plan) string {
 
 // Redirection continues the first difference if another fault hits another leader. That alone can change the outcome.
 func (t Contraster) Redirection(p *account.Plan) string {
-	return Only(len(p.Deciding) == 0 && t.C.HitsOtherLeader, ", and changed which node a fault of the leader hits")
+	return terse.Only(len(p.Deciding) == 0 && t.C.HitsOtherLeader, ", and changed which node a fault of the leader hits")
 }
 
 // firstDifference says, after the name of the faults, which move they changed first, or else which event.

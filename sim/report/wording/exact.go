@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -16,12 +17,12 @@ import (
 func (w Words) Exact() Words {
 	c := *w.Charter
 	c.Capitals = slices.Clone(c.Capitals)
-	for i, name := range usedTwice(Each(c.Capitals, func(x terms.Capital) string { return cmp.Or(x.Name, x.ID) })) {
+	for i, name := range usedTwice(terse.Each(c.Capitals, func(x terms.Capital) string { return cmp.Or(x.Name, x.ID) })) {
 		c.Capitals[i].Name = name + " (" + c.Capitals[i].ID + ")"
 	}
 	if !c.Rules().HasOpenAgenda() && !areNamedByID(c.Terms) { // an open agenda has no titles
 		c.Terms = slices.Clone(c.Terms)
-		for i, name := range usedTwice(Each(c.Terms, func(t terms.Term) string { return w.nameOfTerm(t.ID, &t) })) {
+		for i, name := range usedTwice(terse.Each(c.Terms, func(t terms.Term) string { return w.nameOfTerm(t.ID, &t) })) {
 			c.Terms[i].Title = name + " (" + c.Terms[i].ID + ")"
 		}
 		for i := range c.Terms {
@@ -36,7 +37,7 @@ func exactTitles(t *terms.Term) []string {
 	if len(t.Titles) == 0 {
 		return nil
 	}
-	titles := Each(t.Options, func(option string) string { return t.Label(terms.Choice(option)) })
+	titles := terse.Each(t.Options, func(option string) string { return t.Label(terms.Choice(option)) })
 	for i, title := range usedTwice(titles) {
 		titles[i] = title + " (" + t.Options[i] + ")"
 	}
@@ -46,7 +47,7 @@ func exactTitles(t *terms.Term) []string {
 // usedTwice returns the names that read like another one, by their indexes.
 func usedTwice(names []string) map[int]string {
 	seen, twice := map[string]int{}, map[int]string{}
-	for i, name := range Each(names, text.OneLine) {
+	for i, name := range terse.Each(names, text.OneLine) {
 		if other, isUsed := seen[name]; isUsed {
 			twice[other], twice[i] = name, name
 		}
@@ -85,7 +86,7 @@ func exactID(id string) string {
 
 // exactly is [Words.When] with the seconds, if there are any.
 func (w Words) exactly(at terms.Instant) string {
-	return w.dayAndClock(at, "15:04"+Only(w.local(at).Second() != 0, ":05"))
+	return w.dayAndClock(at, "15:04"+terse.Only(w.local(at).Second() != 0, ":05"))
 }
 
 func (w Words) exactEnd(at terms.Instant) string {
@@ -107,10 +108,10 @@ func (w Words) exactCondition(c terms.Condition) string {
 		}
 		return w.Condition(c)
 	}
-	clauses := Each(parts, func(x terms.Condition) string {
+	clauses := terse.Each(parts, func(x terms.Condition) string {
 		return bracketed(w.exactCondition(x), len(parts) > 1 && (x.Not || len(x.All)+len(x.Any) > 0))
 	})
-	return Only(c.Not, "it is not true that ") + bracketed(strings.Join(clauses, join), c.Not)
+	return terse.Only(c.Not, "it is not true that ") + bracketed(strings.Join(clauses, join), c.Not)
 }
 
 // exactRule does the same for [Words.Rule].
@@ -119,7 +120,7 @@ func (w Words) exactRule(r terms.Rule) string {
 	if !isList {
 		return w.Rule(r)
 	}
-	clauses := Each(r.Rules, func(x terms.Rule) string { return bracketed(w.exactRule(x), len(x.Rules) > 0) })
+	clauses := terse.Each(r.Rules, func(x terms.Rule) string { return bracketed(w.exactRule(x), len(x.Rules) > 0) })
 	if len(r.Among) == 0 {
 		return strings.Join(clauses, join)
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -24,7 +25,7 @@ func (w Words) ExtensionLines(p *account.Plan) []string {
 		}
 		alike[votes] = append(alike[votes], x)
 	}
-	return Each(order, func(votes string) string {
+	return terse.Each(order, func(votes string) string {
 		all := alike[votes]
 		until := "until " + w.Until(all[len(all)-1].Until)
 		if len(all) > 1 {
@@ -39,7 +40,7 @@ func (w Words) extensionVotes(x account.Extension) string {
 	if x.AskedBy != nil {
 		votes = "at the request of " + w.ListAmid(x.AskedBy)
 	}
-	return votes + Only(x.Silent != nil, "; silence counted as consent for "+w.ListAmid(x.Silent))
+	return votes + terse.Only(x.Silent != nil, "; silence counted as consent for "+w.ListAmid(x.Silent))
 }
 
 // extendedWithoutLines names the veto holders that did not ask for an extension.
@@ -52,7 +53,7 @@ func (w Words) extendedWithoutLines(p *account.Plan) []string {
 		lacksConsent := func(x account.Extension) bool {
 			return slices.Contains(x.Without, capital) && !slices.Contains(x.Silent, capital)
 		}
-		silence := Only(!slices.ContainsFunc(account.Extensions(p), lacksConsent), "; "+w.Its(who)+" silence counted as consent")
+		silence := terse.Only(!slices.ContainsFunc(account.Extensions(p), lacksConsent), "; "+w.Its(who)+" silence counted as consent")
 		return w.ListAll(who) + " had a veto on the plan, but did not ask for " + extensionsWithout(p, capital) + silence + "."
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/text"
@@ -32,7 +33,7 @@ func (w Words) awaitedMove(a *sim.Awaited) string {
 		return "the plan to reach the same point as in the fault-free run"
 	}
 	move := w.WhoseAmid(a.Capital) + " " + MoveNoun(&terms.Move{Verb: a.Verb})
-	return Only(a.OtherText, "the version created by ") + move + w.InFile(a.Pos)
+	return terse.Only(a.OtherText, "the version created by ") + move + w.InFile(a.Pos)
 }
 
 // forReplacedText says, without a subject, which past version an answer was for. It returns "" for any other move.
@@ -69,7 +70,7 @@ func (w Words) dependence(a *sim.Awaited) string {
 // that the next one does not ask it.
 func MissedStage(f *sim.Fate) string {
 	hasPassed := slices.ContainsFunc(f.Missed, func(e terms.Event) bool { return e.Kind == terms.EventStagePassed })
-	return Only(hasPassed && f.Code == terms.RefusedNotAllowed, "voting in its stage has closed")
+	return terse.Only(hasPassed && f.Code == terms.RefusedNotAllowed, "voting in its stage has closed")
 }
 
 // Waited says how long a move had to wait, and why. It returns "" if no scenario time passed.
@@ -93,7 +94,7 @@ func (w Words) Waited(x *sim.Wait) string {
 	switch delay := x.Until.Sub(f.Made); {
 	case !x.Ended:
 		return fmt.Sprintf("%s, made on %s, was never recorded: %s.", move, w.When(f.Made), why) +
-			Only(f.Is == sim.FateUnknown, " The last attempt got no answer.")
+			terse.Only(f.Is == sim.FateUnknown, " The last attempt got no answer.")
 	case delay > 0 && f.Code != "":
 		return fmt.Sprintf("%s was delayed by %s: %s. It was then refused.", move, Span(delay), why)
 	case delay > 0:

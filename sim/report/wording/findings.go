@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -38,15 +39,15 @@ func (w Words) expected(e *model.Expectation) string {
 	if e.Within != nil {
 		by = " by " + w.Until(w.Zone().Add(w.Charter.Start, *e.Within))
 	}
-	by = Only(e.Times > 1, fmt.Sprintf(" at least %d times", e.Times)+Only(len(e.By) > 1, " each")) + by
+	by = terse.Only(e.Times > 1, fmt.Sprintf(" at least %d times", e.Times)+terse.Only(len(e.By) > 1, " each")) + by
 	isDirect := e.Not && isSimpleClaim(e)
-	not := Only(isDirect, "not ")
+	not := terse.Only(isDirect, "not ")
 	var clause string
 	switch {
 	case len(e.Parts()) > 0:
 		clause = w.expectedParts(e)
 	case e.Raft != nil && e.Raft.Among != nil:
-		clause = e.Raft.String() + Only(len(e.Raft.Among) < len(w.Charter.Capitals), " "+w.onNodes(e.Raft.Among))
+		clause = e.Raft.String() + terse.Only(len(e.Raft.Among) < len(w.Charter.Capitals), " "+w.onNodes(e.Raft.Among))
 	case e.Raft != nil:
 		clause = e.Raft.String()
 	case e.NoLeader:
@@ -56,7 +57,7 @@ func (w Words) expected(e *model.Expectation) string {
 	case e.Recorded != "":
 		clause = w.expectedMove(e, e.By) + " is " + not + "recorded" + by
 	case e.Condition != nil:
-		clause = w.Condition(*e.Condition) + Only(TestsAdoptedText(*e.Condition), " in an adopted plan") + by
+		clause = w.Condition(*e.Condition) + terse.Only(TestsAdoptedText(*e.Condition), " in an adopted plan") + by
 	case e.Leader != "":
 		clause = w.Whose(e.Leader) + " node is " + not + "the Raft leader"
 	case e.Elections != nil:
@@ -65,17 +66,17 @@ func (w Words) expected(e *model.Expectation) string {
 		}
 	default:
 		parts := slices.DeleteFunc([]string{
-			Only(e.Outcome == model.Failed, "has "+not+"failed"+by),
-			Only(e.Outcome != "" && e.Outcome != model.Failed, planIs(string(e.Outcome), isDirect)+by),
-			Only(e.Replaced, "is "+not+"replaced"+by),
-			Only(e.Agreement != "" && !e.Replaced, planIs(string(e.Agreement), isDirect)+by),
-			Only(e.Stage != "", "is in stage "+text.Quoted(e.Stage)),
-			Only(e.Version > 0, fmt.Sprint("is at version ", e.Version)),
-			Only(len(e.BlockedBy) > 0, "is blocked by "+w.ListAll(e.BlockedBy)),
-			Only(e.Tally != nil, "has a tally of "+e.Tally.String()),
-			Only(len(e.Terms) > 0, text.Join(Each(e.Terms, w.planSays), "and")),
-			Only(len(e.Points) > 0, "is worth "+text.Join(Each(e.Points, w.expectedPoints), "and")),
-			Only(e.NoBetterText, "has no alternative that is better for everyone"),
+			terse.Only(e.Outcome == model.Failed, "has "+not+"failed"+by),
+			terse.Only(e.Outcome != "" && e.Outcome != model.Failed, planIs(string(e.Outcome), isDirect)+by),
+			terse.Only(e.Replaced, "is "+not+"replaced"+by),
+			terse.Only(e.Agreement != "" && !e.Replaced, planIs(string(e.Agreement), isDirect)+by),
+			terse.Only(e.Stage != "", "is in stage "+text.Quoted(e.Stage)),
+			terse.Only(e.Version > 0, fmt.Sprint("is at version ", e.Version)),
+			terse.Only(len(e.BlockedBy) > 0, "is blocked by "+w.ListAll(e.BlockedBy)),
+			terse.Only(e.Tally != nil, "has a tally of "+e.Tally.String()),
+			terse.Only(len(e.Terms) > 0, text.Join(terse.Each(e.Terms, w.planSays), "and")),
+			terse.Only(len(e.Points) > 0, "is worth "+text.Join(terse.Each(e.Points, w.expectedPoints), "and")),
+			terse.Only(e.NoBetterText, "has no alternative that is better for everyone"),
 		}, func(s string) bool { return s == "" })
 		clause = w.Plan(e.Plan) + " " + text.Join(parts, "and")
 	}
@@ -86,14 +87,6 @@ func (w Words) expected(e *model.Expectation) string {
 		clause = "on " + w.When(w.Zone().Add(w.Charter.Start, e.At.Min)) + ": " + clause
 	}
 	return clause
-}
-
-// Only returns s if it is wanted, and otherwise "".
-func Only(wanted bool, s string) string {
-	if wanted {
-		return s
-	}
-	return ""
 }
 
 // expectedMove names the move of an expectation: "the amendment to “Peace” by London".
@@ -107,7 +100,7 @@ func (w Words) expectedMove(e *model.Expectation, by []string) string {
 	case verb == terms.VerbDo || verb == terms.VerbConfirm:
 		subject = "an obligation"
 	}
-	return "the " + FillIn(phrases[e.Refused+e.Recorded].noun, subject) + Only(len(by) > 0, " by "+w.ListAll(by))
+	return "the " + FillIn(phrases[e.Refused+e.Recorded].noun, subject) + terse.Only(len(by) > 0, " by "+w.ListAll(by))
 }
 
 // found writes the state that an expectation was compared with.
@@ -122,7 +115,7 @@ func (w Words) found(r *sim.Report, e *model.Expectation, f *sim.FindingFacts, a
 	case e.Raft != nil && f.Raft != nil:
 		return foundInRaft(e.Raft, f.Raft)
 	case e.Refused+e.Recorded != "":
-		return Only(e.Times > 1 && len(f.Moves) > 0, w.countedMoves(e, f.Moves)+": ") + w.foundMoves(e, f.Moves)
+		return terse.Only(e.Times > 1 && len(f.Moves) > 0, w.countedMoves(e, f.Moves)+": ") + w.foundMoves(e, f.Moves)
 	case (e.Leader != "" || e.NoLeader) && f.Leader == "":
 		return "there is no Raft leader that reaches a quorum"
 	case f.Leader != "":
@@ -145,11 +138,11 @@ func (w Words) found(r *sim.Report, e *model.Expectation, f *sim.FindingFacts, a
 	if e.Outcome == terms.Vetoed {
 		rest += w.vetoedBy(v.Outcome, veto.By(w.Book.Ballot, v))
 	}
-	return w.Plan(v.ID) + ": " + state + rest + Only(v.Agreement != nil, "; adopted on "+w.Since(v.DecidedAt)) +
-		Only(e.Version != 0, fmt.Sprint("; version ", v.Version)) +
-		Only(e.Stage != "" && v.Outcome != terms.Open, "; last stage "+text.Quoted(v.Stage)) +
-		Only(e.Tally != nil, "; a tally of "+scenarios.TallyOf(&v.Tally).String()) +
-		Only(len(e.BlockedBy) > 0, "; blocked by "+cmp.Or(w.ListAll(f.Blockers), "nobody")) + w.foundInText(e, f)
+	return w.Plan(v.ID) + ": " + state + rest + terse.Only(v.Agreement != nil, "; adopted on "+w.Since(v.DecidedAt)) +
+		terse.Only(e.Version != 0, fmt.Sprint("; version ", v.Version)) +
+		terse.Only(e.Stage != "" && v.Outcome != terms.Open, "; last stage "+text.Quoted(v.Stage)) +
+		terse.Only(e.Tally != nil, "; a tally of "+scenarios.TallyOf(&v.Tally).String()) +
+		terse.Only(len(e.BlockedBy) > 0, "; blocked by "+cmp.Or(w.ListAll(f.Blockers), "nobody")) + w.foundInText(e, f)
 }
 
 // expectedPoints writes a test of a capital's points: "at least 65 points to Amber".
@@ -159,7 +152,7 @@ func (w Words) expectedPoints(t terms.Test) string {
 
 // Worth writes what a text is worth to capitals: "65 to Amber and 70 to Birch".
 func (w Words) Worth(all []sim.Worth) string {
-	return text.Join(Each(all, func(x sim.Worth) string { return Number(x.Points) + " to " + w.Name(x.Capital) }), "and")
+	return text.Join(terse.Each(all, func(x sim.Worth) string { return Number(x.Points) + " to " + w.Name(x.Capital) }), "and")
 }
 
 // foundInText writes those parts of a plan's text that an expectation is about, each after a semicolon.
@@ -171,17 +164,17 @@ func (w Words) foundInText(e *model.Expectation, f *sim.FindingFacts) (found str
 			found += "; the plan leaves out " + w.Terms([]string{t.Term})
 		}
 	}
-	found += Only(len(f.Points) > 0, "; the plan is worth "+w.Worth(f.Points))
+	found += terse.Only(len(f.Points) > 0, "; the plan is worth "+w.Worth(f.Points))
 	if f.Better != nil {
 		return found + "; another deal is worth " + w.Worth(f.Better.Points) + ", while this deal is worth " + w.Worth(f.Better.Now)
 	}
-	return found + Only(e.NoBetterText, "; no better deal was found")
+	return found + terse.Only(e.NoBetterText, "; no better deal was found")
 }
 
 func (w Words) foundMoves(e *model.Expectation, moves []sim.FoundMove) string {
-	did := cmp.Or(Only(e.Refused != "", "refused"), "recorded")
+	did := cmp.Or(terse.Only(e.Refused != "", "refused"), "recorded")
 	var seen []string
-	found := Each(moves, func(m sim.FoundMove) string {
+	found := terse.Each(moves, func(m sim.FoundMove) string {
 		seen = append(seen, m.Capital)
 		return w.expectedMove(e, []string{m.Capital}) + " was " + did + " on " + w.Since(m.At)
 	})
@@ -189,7 +182,7 @@ func (w Words) foundMoves(e *model.Expectation, moves []sim.FoundMove) string {
 		found = append(found[:3], fmt.Sprintf("%d more", len(found)-3))
 	}
 	if missing := Without(e.By, seen); len(missing) > 0 || len(found) == 0 {
-		found = append(found, "no matching move"+Only(len(missing) > 0, " by "+text.Join(w.Names(missing), "or"))+" was "+did)
+		found = append(found, "no matching move"+terse.Only(len(missing) > 0, " by "+text.Join(w.Names(missing), "or"))+" was "+did)
 	}
 	return strings.Join(found, "; ")
 }
@@ -221,10 +214,10 @@ func (w Words) foundInAgreement(c *terms.Condition, v *terms.PlanView) string {
 	}
 	for _, c := range w.Charter.Capitals {
 		if n := counts[c.ID]; n > 0 {
-			parts = append(parts, w.Name(c.ID)+Only(n > 1 && len(counts) > 1, fmt.Sprintf(" (%d)", n)))
+			parts = append(parts, w.Name(c.ID)+terse.Only(n > 1 && len(counts) > 1, fmt.Sprintf(" (%d)", n)))
 		}
 	}
-	return text.Count(len(a.Violations), "violation") + " counted" + Only(len(parts) > 0, ", against "+text.Join(parts, "and"))
+	return text.Count(len(a.Violations), "violation") + " counted" + terse.Only(len(parts) > 0, ", against "+text.Join(parts, "and"))
 }
 
 // isSimpleClaim reports whether a "not" after its verb negates all of an expectation.
@@ -252,7 +245,7 @@ func (w Words) Trigger(step *model.Step) string {
 
 // expectedParts writes "any", "all" or "node".
 func (w Words) expectedParts(e *model.Expectation) string {
-	parts := Each(e.Parts(), func(x model.Expectation) string {
+	parts := terse.Each(e.Parts(), func(x model.Expectation) string {
 		isCompound := x.Not || len(x.Parts()) > 0 || x.Condition != nil && len(x.Condition.Any) > 0
 		return bracketed(w.expected(&x), isCompound && len(e.Parts()) > 1)
 	})
@@ -274,7 +267,7 @@ func (w Words) onNodes(ids []string) string {
 	case len(w.Charter.Capitals):
 		return "on every node"
 	}
-	return "on " + text.Join(Each(ids, w.WhoseAmid), "and") + " nodes"
+	return "on " + text.Join(terse.Each(ids, w.WhoseAmid), "and") + " nodes"
 }
 
 // foundParts writes what the deciding parts or nodes have found. Those that found the same stand together.
@@ -298,7 +291,7 @@ func (w Words) foundParts(r *sim.Report, e *model.Expectation, parts []sim.Found
 		}
 		where[clause] = append(where[clause], name)
 	}
-	return strings.Join(Each(found, func(clause string) string {
+	return strings.Join(terse.Each(found, func(clause string) string {
 		names := where[clause]
 		switch {
 		case len(e.Nodes) > 0:
@@ -306,7 +299,7 @@ func (w Words) foundParts(r *sim.Report, e *model.Expectation, parts []sim.Found
 		case len(names) == len(e.Parts()), namesPlans:
 			return clause
 		}
-		return "part" + Only(len(names) > 1, "s") + " " + text.Join(names, "and") + ": " + clause
+		return "part" + terse.Only(len(names) > 1, "s") + " " + text.Join(names, "and") + ": " + clause
 	}), " · ")
 }
 
@@ -326,8 +319,8 @@ func (w Words) foundConsents(wanted []string, f *sim.FindingFacts) string {
 	}
 	missing := Without(wanted, f.Consents)
 	hasStages := len(w.Charter.Procedure(f.Plan.Procedure).Stages) > 1
-	return Only(hasStages, "across all stages, ") + version + "consent from " + w.ListAll(f.Consents) +
-		Only(len(missing) > 0, ", but not from "+text.Join(w.Names(missing), "or"))
+	return terse.Only(hasStages, "across all stages, ") + version + "consent from " + w.ListAll(f.Consents) +
+		terse.Only(len(missing) > 0, ", but not from "+text.Join(w.Names(missing), "or"))
 }
 
 // foundTexts says what the texts that a test has read say about its term.
@@ -336,7 +329,7 @@ func (w Words) foundTexts(c *terms.Condition, texts []terms.PlanView) string {
 		return "no plan has been adopted"
 	}
 	tested := &model.Expectation{Terms: []terms.Test{*c.Test}}
-	return strings.Join(Each(texts, func(v terms.PlanView) string {
+	return strings.Join(terse.Each(texts, func(v terms.PlanView) string {
 		return fmt.Sprintf("%s, version %d", w.Plan(v.ID), v.Version) + w.foundInText(tested, &sim.FindingFacts{Plan: &v})
 	}), "; ")
 }
@@ -346,7 +339,7 @@ func (w Words) countedMoves(e *model.Expectation, moves []sim.FoundMove) string 
 	if len(e.By) < 2 {
 		return text.Count(len(moves), "matching move")
 	}
-	return text.Join(Each(e.By, func(id string) string {
+	return text.Join(terse.Each(e.By, func(id string) string {
 		own := slices.DeleteFunc(slices.Clone(moves), func(m sim.FoundMove) bool { return m.Capital != id })
 		return text.Count(len(own), "matching move") + " by " + w.Name(id)
 	}), "and")

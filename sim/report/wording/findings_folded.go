@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
@@ -42,11 +43,11 @@ func (w Words) foldsParts(e *model.Expectation) bool {
 }
 
 // ListPlans names plans in a sentence, with ranges if they are many.
-func (w Words) ListPlans(ids []string) string { return overview.List(Each(ids, w.ListedPlan)) }
+func (w Words) ListPlans(ids []string) string { return overview.List(terse.Each(ids, w.ListedPlan)) }
 
 // sameForOtherPlans continues the words for the first part of a folded expectation.
 func (w Words) sameForOtherPlans(e *model.Expectation) string {
-	others := w.ListPlans(Each(e.Parts()[1:], func(x model.Expectation) string { return x.Plan }))
+	others := w.ListPlans(terse.Each(e.Parts()[1:], func(x model.Expectation) string { return x.Plan }))
 	if len(e.Any) > 0 {
 		return ", or the same for one of " + others
 	}
@@ -83,7 +84,7 @@ func (w Words) foundOfPlans(r *sim.Report, e *model.Expectation, parts []sim.Fou
 			more += " (" + ending.String() + ")"
 		}
 		if len(alike) > 1 {
-			clause += "; and " + more + ": " + w.ListPlans(Each(alike[1:], planOf))
+			clause += "; and " + more + ": " + w.ListPlans(terse.Each(alike[1:], planOf))
 		}
 		clauses = append(clauses, clause)
 	}

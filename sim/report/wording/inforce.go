@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/report/inforce"
@@ -19,7 +20,7 @@ const mostContradictions = 10
 func (w Words) TermsInForce(plans []terms.PlanView) inforce.Told {
 	w = w.WithZone()
 	t := inforce.Told{Table: w.TableOf(plans), Agenda: w.Charter.Terms}
-	capitals := Each(w.Charter.Capitals, func(c terms.Capital) string { return c.ID })
+	capitals := terse.Each(w.Charter.Capitals, func(c terms.Capital) string { return c.ID })
 	notBound := map[string]string{}
 	for i := range plans {
 		if a := plans[i].Agreement; a != nil {
@@ -154,7 +155,7 @@ func (w Words) FoldedTerms(t inforce.Told) inforce.Told {
 	var notes []string
 	for _, alike := range GroupBy(places, settingAt) {
 		if len(alike) > MostUnfolded {
-			first, others := all.Cells[alike[0]], Each(alike[1:], func(i int) string { return all.Rows[i].Plan })
+			first, others := all.Cells[alike[0]], terse.Each(alike[1:], func(i int) string { return all.Rows[i].Plan })
 			notes = append(notes, fmt.Sprintf("%s set %s to %s: %s.",
 				text.Count(len(others), "more agreement"), first.Term, first.Value, w.ListPlans(others)))
 			alike = alike[:1]

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 )
@@ -24,10 +25,10 @@ func (w Words) Seating(e *terms.Event) string {
 	isCounted := false
 	for _, p := range all {
 		stages := w.NeedsOf(&terms.PlanView{Procedure: p.Name, Voting: &p})
-		needs = append(needs, Only(len(all) > 1, p.Name+": ")+strings.Join(stages, "; "))
+		needs = append(needs, terse.Only(len(all) > 1, p.Name+": ")+strings.Join(stages, "; "))
 		isCounted = isCounted || slices.ContainsFunc(p.Stages, func(s terms.Stage) bool { return slices.Contains(s.Members, id) })
 	}
-	still := Only(isCounted && w.Book.IsExpelled(id), ". "+w.Name(id)+" still counts, because the rule cannot do without it")
+	still := terse.Only(isCounted && w.Book.IsExpelled(id), ". "+w.Name(id)+" still counts, because the rule cannot do without it")
 	return "New plans need: " + strings.Join(needs, "; ") + still
 }
 
@@ -38,7 +39,7 @@ func ChangesVoters(m *terms.Move) bool {
 // seatingPhrase words a move that changes the voters. It also fits if the capital was admitted or expelled earlier.
 func seatingPhrase(m *terms.Move) Phrase {
 	isVeto := func(seat string) bool { return strings.HasSuffix(seat, "/"+string(terms.RuleNoObjectionFrom)) }
-	aim := "make %s a voting member" + Only(slices.ContainsFunc(m.Seating.Seats, isVeto), " with a veto")
+	aim := "make %s a voting member" + terse.Only(slices.ContainsFunc(m.Seating.Seats, isVeto), " with a veto")
 	if m.Verb == terms.VerbExpel {
 		aim = "go on without %s as a member or voter"
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
@@ -126,7 +127,7 @@ func (w Words) Moved(x *terms.StepView) (first terms.Instant, by []string) {
 
 // byConsent writes who moved a deadline, if that is known.
 func (w Words) byConsent(by []string) string {
-	return "by consent" + Only(by != nil, " of "+w.ListAmid(by))
+	return "by consent" + terse.Only(by != nil, " of "+w.ListAmid(by))
 }
 
 // TextOf returns the newest text of a plan that the Words have learnt.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -39,7 +40,7 @@ func (w Words) List(ids []string) string {
 
 // ListAll names all capitals, however many they are. Use it for those who refuse or are blamed.
 func (w Words) ListAll(ids []string) string {
-	names := Each(ids, w.NameAmid)
+	names := terse.Each(ids, w.NameAmid)
 	if len(ids) > 0 {
 		names[0] = w.Name(ids[0])
 	}
@@ -47,7 +48,7 @@ func (w Words) ListAll(ids []string) string {
 }
 
 // Amid is like [Words.ListAll], inside a sentence: "by the government", not "by The government".
-func (w Words) Amid(ids []string) string { return text.Join(Each(ids, w.NameAmid), "and") }
+func (w Words) Amid(ids []string) string { return text.Join(terse.Each(ids, w.NameAmid), "and") }
 
 // doAmid is like [Words.Do], and WhoseAmid like [Words.Whose], inside a sentence.
 func (w Words) doAmid(capitals []string, one, many string) string {
@@ -102,7 +103,7 @@ func (w Words) ListedPlan(id string) string {
 	}
 	isNamesake := func(p model.Plan) bool { return p.ID != id && p.Draft.Title == w.Plans[id].Title }
 	needsID := w.Scenario != nil && !w.isForParty() && slices.ContainsFunc(w.Scenario.Plans, isNamesake)
-	return w.Plan(id) + Only(needsID, " ("+id+")")
+	return w.Plan(id) + terse.Only(needsID, " ("+id+")")
 }
 
 // IsNameOf reports whether an id is derived from a title, as minsk-ii is from Minsk II.
@@ -163,7 +164,7 @@ func (w Words) NodesOf(ids []string) string {
 	if len(ids) > maxNames && !w.Verbose {
 		return text.Count(len(ids), "node")
 	}
-	return text.Join(Each(ids, w.WhoseAmid), "and") + " node" + Only(len(ids) > 1, "s")
+	return text.Join(terse.Each(ids, w.WhoseAmid), "and") + " node" + terse.Only(len(ids) > 1, "s")
 }
 
 // HideIDs makes these Words, and all their copies, write titles even in rows, as a party reads them.
@@ -204,7 +205,7 @@ func (w Words) namesake(plan string) string {
 			alike = append(alike, p.ID)
 		}
 	}
-	return Only(len(alike) > 1, fmt.Sprintf(" (%d)", slices.Index(alike, plan)+1))
+	return terse.Only(len(alike) > 1, fmt.Sprintf(" (%d)", slices.Index(alike, plan)+1))
 }
 
 // plural matches the last word of a plural name, such as "The rebels". If the word begins with an

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -25,19 +26,19 @@ func (w Words) NeedsOf(v *terms.PlanView) (lines []string) {
 	for i := range p.Stages {
 		s := &p.Stages[i]
 		if ballot := w.Book.Ballot(v, s.Name); ballot != nil {
-			name := fmt.Sprint("stage ", i+1) + Only(!isUnnamed(s.Name), ", "+text.OneLine(s.Name)) + ": "
-			lines = append(lines, Only(len(p.Stages) > 1, name)+w.stageNeeds(s, ballot, Only(i == 0, " consents")))
+			name := fmt.Sprint("stage ", i+1) + terse.Only(!isUnnamed(s.Name), ", "+text.OneLine(s.Name)) + ": "
+			lines = append(lines, terse.Only(len(p.Stages) > 1, name)+w.stageNeeds(s, ballot, terse.Only(i == 0, " consents")))
 		}
 	}
 	return lines
 }
 
 func (w Words) stageNeeds(s *terms.Stage, ballot *terms.Ballot, unit string) string {
-	within := Only(s.Window > 0, " within "+Span(s.Window)) + Only(s.Closes != 0, " by "+w.Closing(s.Closes))
-	silence := Only(s.Silence == terms.SilenceConsent, "; silence counts as consent")
-	asked := Each(ballot.Voters(), func(v terms.Voter) string { return v.ID })
+	within := terse.Only(s.Window > 0, " within "+Span(s.Window)) + terse.Only(s.Closes != 0, " by "+w.Closing(s.Closes))
+	silence := terse.Only(s.Silence == terms.SilenceConsent, "; silence counts as consent")
+	asked := terse.Each(ballot.Voters(), func(v terms.Voter) string { return v.ID })
 	n, vetoes := ConsentsNeeded(ballot)
-	awaits := Only(s.Decides.WaitsForAll() && n < len(asked), "; awaits all votes")
+	awaits := terse.Only(s.Decides.WaitsForAll() && n < len(asked), "; awaits all votes")
 	switch isOfAll := len(asked) == len(w.Charter.Capitals); {
 	case n == 0:
 		return w.ruleNeeds(ballot.Rule().WithoutVetoesOf(w.Book.Expelled()), within) + " (members: " + w.FewNames(asked) + ")" + awaits + silence
@@ -45,13 +46,13 @@ func (w Words) stageNeeds(s *terms.Stage, ballot *terms.Ballot, unit string) str
 		within = " (" + w.FewNames(asked) + ")" + within
 	}
 	vetoes = slices.DeleteFunc(vetoes, w.Book.IsExpelled)
-	veto := Only(len(vetoes) > 0, "; "+text.Join(w.Names(vetoes), "or")+" can veto")
+	veto := terse.Only(len(vetoes) > 0, "; "+text.Join(w.Names(vetoes), "or")+" can veto")
 	return fmt.Sprintf("%d of %d", n, len(asked)) + unit + within + veto + awaits + silence
 }
 
 // FewNames names some capitals or, if that is much shorter, the others.
 func (w Words) FewNames(ids []string) string {
-	others := Without(Each(w.Charter.Capitals, func(c terms.Capital) string { return c.ID }), ids)
+	others := Without(terse.Each(w.Charter.Capitals, func(c terms.Capital) string { return c.ID }), ids)
 	if w.NamesOthers(ids) {
 		return "all but " + strings.Join(w.Names(others), ", ")
 	}

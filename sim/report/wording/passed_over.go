@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 )
@@ -24,7 +25,7 @@ func (w Words) passedOverLines(p *account.Plan) []string {
 	missing := Grouped(untold, HolderOf, func(x account.PassedOver, who []string) string {
 		return w.MissingVote(p.View, x, who) + w.failedAttempt(x, who) + w.LaterConsent(x, who)
 	})
-	return Each(append(w.PastVetoes(p.View, p.PassedOver), missing...), func(clause string) string { return clause + "." })
+	return terse.Each(append(w.PastVetoes(p.View, p.PassedOver), missing...), func(clause string) string { return clause + "." })
 }
 
 func HolderOf(x account.PassedOver) string { return x.Answer.Capital }
@@ -43,7 +44,7 @@ func Grouped[T any](all []T, capital func(T) string, clause func(x T, who []stri
 			groups[key] = append(groups[key], capital(x))
 		}
 	}
-	return Each(firsts, func(x T) string { return clause(x, groups[clause(x, nil)]) })
+	return terse.Each(firsts, func(x T) string { return clause(x, groups[clause(x, nil)]) })
 }
 
 func (w Words) PastVetoes(v *terms.PlanView, all []account.PassedOver) []string {
@@ -66,14 +67,14 @@ func (w Words) PastVeto(x account.PastVeto, who []string) string {
 	if x.IsWhole {
 		return clause + ", which had the same terms"
 	}
-	return clause + Only(x.Unchanged != nil, ", which had the same "+w.Terms(x.Unchanged))
+	return clause + terse.Only(x.Unchanged != nil, ", which had the same "+w.Terms(x.Unchanged))
 }
 
 // MissingVote says how a stage has passed without some veto holders. It uses only what the record shows.
 func (w Words) MissingVote(v *terms.PlanView, x account.PassedOver, who []string) string {
 	a, stage := x.Answer, ""
 	followsOtherPlan := x.Vetoed != nil && x.Vetoed.Plan != v.ID
-	version := Only(followsOtherPlan, w.Plan(v.ID)+" ") + fmt.Sprint("v", x.Version)
+	version := terse.Only(followsOtherPlan, w.Plan(v.ID)+" ") + fmt.Sprint("v", x.Version)
 	closed := version + " was adopted"
 	if w.HasSeveralStages(v) {
 		stage, closed = w.InStage(v.Procedure, a.Stage), version+" passed that stage"
@@ -88,7 +89,7 @@ func (w Words) MissingVote(v *terms.PlanView, x account.PassedOver, who []string
 	case a.Away == account.Left:
 		return holds + ", but had left the talks before " + closed
 	case a.Is == account.OnCondition:
-		return holds + ", and consented only on a condition that was not met" + Only(x.Caller != "", " when "+closed)
+		return holds + ", and consented only on a condition that was not met" + terse.Only(x.Caller != "", " when "+closed)
 	case a.BySilence():
 		return fmt.Sprintf("%s, but %s silence on v%d counted as consent", holds, w.Its(who), x.Version)
 	case x.Caller == a.Capital:
@@ -97,7 +98,7 @@ func (w Words) MissingVote(v *terms.PlanView, x account.PassedOver, who []string
 		_, them := w.Pronouns(who)
 		return holds + ", but " + closed + " without " + them
 	}
-	return holds + ", but " + closed + " without " + w.Its(who) + " vote" + Only(len(who) > 1, "s")
+	return holds + ", but " + closed + " without " + w.Its(who) + " vote" + terse.Only(len(who) > 1, "s")
 }
 
 func (w Words) HasSeveralStages(v *terms.PlanView) bool {
@@ -119,7 +120,7 @@ func (w Words) failedAttempt(x account.PassedOver, who []string) string {
 		a.Is = account.KeptOut
 	}
 	attempt := w.attempt(a, who)
-	return Only(attempt != "", "; "+attempt)
+	return terse.Only(attempt != "", "; "+attempt)
 }
 
 // LaterConsent continues [Words.missingVote] for capitals that have accepted the plan since.
@@ -128,5 +129,5 @@ func (w Words) LaterConsent(x account.PassedOver, who []string) string {
 	if x.ConsentedLater {
 		return "; " + they + " consented in a later stage"
 	}
-	return Only(x.Answer.Joined, "; "+they+" joined the agreement later")
+	return terse.Only(x.Answer.Joined, "; "+they+" joined the agreement later")
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/text"
@@ -169,7 +170,7 @@ func (w Words) EndingOf(told *account.Plan, failed []string, shown []terms.PlanV
 	state, rest, look := w.StateOf(told)
 	p := PlanEnding{ID: v.ID, Title: w.Title(v.ID), Look: look, State: state + rest, Lines: []Line{}, Steps: [][]string{}, Told: told}
 	p.DecidedBy = Decider(told.Cause)
-	p.Text = p.Title + ": " + Only(IsOver(v.Agreement), "ADOPTED, then ") + p.State + w.VetoedBy(told) + "."
+	p.Text = p.Title + ": " + terse.Only(IsOver(v.Agreement), "ADOPTED, then ") + p.State + w.VetoedBy(told) + "."
 	switch {
 	case v.Version == 0:
 	case v.Agreement != nil:
@@ -197,7 +198,7 @@ func IsOver(a *terms.Agreement) bool {
 // WhyNotAdopted names every capital that stands in the way of a plan, with all its reasons. Then it
 // says what the rule is, and how the vote closed.
 func (w Words) WhyNotAdopted(p *account.Plan, failed []string) []Line {
-	v, prevented := p.View, slices.Concat(failed, Each(p.Hindrances, func(h account.Hindrance) string { return h.Move.Capital }))
+	v, prevented := p.View, slices.Concat(failed, terse.Each(p.Hindrances, func(h account.Hindrance) string { return h.Move.Capital }))
 	answers, named := w.answersAgainst(p)
 	named = append(named, w.Book.Awaited(p)...) // their consent is not missing: see silenceLines
 	// A list of missing consents is whole, or it would blame only those that it names.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/text"
@@ -108,7 +109,7 @@ func (w Words) Obstacle(p *account.Plan) string {
 	if o := w.openVoteOf(p); o != nil && len(o.missed) > 0 {
 		return "cannot pass with the present members"
 	}
-	return Only(p.View.Verdict == terms.Lost.String(), "cannot pass as the votes stand")
+	return terse.Only(p.View.Verdict == terms.Lost.String(), "cannot pass as the votes stand")
 }
 
 // MissedVoters returns the expelled voters of the remaining stages that cannot pass even if all others consent.
@@ -118,7 +119,7 @@ func (w Words) MissedVoters(v *terms.PlanView) (missed []string) {
 		if ballot == nil {
 			continue
 		}
-		voters := Each(ballot.Voters(), func(x terms.Voter) string { return x.ID })
+		voters := terse.Each(ballot.Voters(), func(x terms.Voter) string { return x.ID })
 		remaining := slices.DeleteFunc(slices.Clone(voters), w.Book.IsExpelled)
 		if gone := Without(voters, remaining); len(gone) > 0 && !Wins(ballot, &terms.Tally{Consent: remaining}) {
 			missed = append(Without(missed, gone), gone...)
@@ -151,7 +152,7 @@ func (w Words) WaitLines(p *account.Plan, failed []string) []Line {
 		ends = append(ends, "at the deadline")
 	}
 	ends = append(ends, w.byCall(o))
-	how := Only(o.Closes == 0, "There is no deadline. ") + "The wait ends " + text.Join(ends, "or") + "."
+	how := terse.Only(o.Closes == 0, "There is no deadline. ") + "The wait ends " + text.Join(ends, "or") + "."
 	return []Line{{Text: w.waitsFor(o), Kind: AboutWait}, {Text: how, Kind: AboutWait}}
 }
 
@@ -168,9 +169,9 @@ func (w Words) waitsFor(o *openVote) string {
 	switch {
 	case len(o.missed) > 0:
 		return "The plan cannot pass while " + w.Amid(o.missed) + " " + w.Are(o.missed) + " expelled." +
-			Only(o.couldStartOver, " Once this vote has ended, propose it again for the present voters.")
+			terse.Only(o.couldStartOver, " Once this vote has ended, propose it again for the present voters.")
 	case o.isBlocked:
-		return blocked + Only(o.waitsForAll && len(o.awaited) > 0, " The vote is also waiting for "+who+".")
+		return blocked + terse.Only(o.waitsForAll && len(o.awaited) > 0, " The vote is also waiting for "+who+".")
 	case len(o.awaited) == 0:
 		return waiting + w.ListAmid(o.away) + " to return to the talks."
 	case o.waitsForAll:
@@ -183,7 +184,7 @@ func (w Words) waitsFor(o *openVote) string {
 
 // unmetConditions explains the wait for the capitals that have consented on a condition.
 func (w Words) unmetConditions(o *openVote) string {
-	return Only(o.awaitsCondition(), " A consent does not count until its condition is met.")
+	return terse.Only(o.awaitsCondition(), " A consent does not count until its condition is met.")
 }
 
 func (o *openVote) awaitsCondition() bool {
@@ -195,7 +196,7 @@ func (o *openVote) awaitsCondition() bool {
 func (o *openVote) whyAll() string {
 	rule := o.ballot.Rule().WithoutVetoesOf(o.expelled)
 	holders := VetoHolders(&rule)
-	return Only(holders != nil && len(Without(o.awaited, holders)) > 0, " It waits even for capitals without a veto.")
+	return terse.Only(holders != nil && len(Without(o.awaited, holders)) > 0, " It waits even for capitals without a veto.")
 }
 
 // byVotes says which votes end the wait.
@@ -218,7 +219,7 @@ func (o *openVote) byVotes() string {
 func (w Words) byCall(o *openVote) string {
 	who, how := "a voter", `the "call" move`
 	if len(o.callers) > 0 {
-		who = text.Join(Each(o.callers, w.NameAmid), "or")
+		who = text.Join(terse.Each(o.callers, w.NameAmid), "or")
 	}
 	if w.Ids && w.Book.KnowsOnlyRecord() {
 		how = cmp.Or(w.moveCommand(terms.VerbCall, o.ID, w.mayCall(o)), how)
@@ -228,19 +229,19 @@ func (w Words) byCall(o *openVote) string {
 	if len(o.callers) == 1 && w.Are(o.callers) == "are" {
 		closes = " close"
 	}
-	return "when " + who + closes + " the vote with " + how + Only(fails, " (as the votes stand, the plan would fail)")
+	return "when " + who + closes + " the vote with " + how + terse.Only(fails, " (as the votes stand, the plan would fail)")
 }
 
 // mayCall returns the capitals that may close a vote now.
 func (w Words) mayCall(o *openVote) []string {
 	ids := slices.Clone(o.callers)
 	if len(ids) == 0 {
-		ids = append(Each(o.ballot.Voters(), func(x terms.Voter) string { return x.ID }), o.Proposer)
+		ids = append(terse.Each(o.ballot.Voters(), func(x terms.Voter) string { return x.ID }), o.Proposer)
 	}
 	return slices.DeleteFunc(ids, w.Book.IsAway)
 }
 
-func TextsOf(lines []Line) []string { return Each(lines, func(l Line) string { return l.Text }) }
+func TextsOf(lines []Line) []string { return terse.Each(lines, func(l Line) string { return l.Text }) }
 
 // Like [Words.Book], the exported methods of this file are for Parley's own packages.
 
@@ -272,7 +273,7 @@ func (w Words) TooFew(p *account.Plan) (sentence string, needsAll bool) {
 		return "", false
 	}
 	yes, asked := len(v.Tally.Consent), len(ballot.Voters())
-	silence := Only(slices.ContainsFunc(p.Present().Answers, account.Answer.BySilence), " (counting silence)")
+	silence := terse.Only(slices.ContainsFunc(p.Present().Answers, account.Answer.BySilence), " (counting silence)")
 	count := fmt.Sprintf("The plan got %d of %d possible consents%s", yes, asked, silence)
 	needed, _ := ConsentsNeeded(ballot)
 	if needed == 0 {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/policy"
@@ -58,7 +59,7 @@ func (w Words) planSays(t terms.Test) string {
 }
 
 // Tests writes tests, joined by "and".
-func (w Words) Tests(all []terms.Test) string { return strings.Join(Each(all, w.test), " and ") }
+func (w Words) Tests(all []terms.Test) string { return strings.Join(terse.Each(all, w.test), " and ") }
 
 // Limit names a red line or a need: “Who watches: Harbour, together with Patrols: at least 4 boats”.
 func (w Words) Limit(tests []terms.Test) string { return text.Quoted(w.BareLimit(tests)) }
@@ -91,7 +92,7 @@ func (w Words) Limits(capitals []string, a policy.Assessment) string {
 			noun += "s"
 		}
 		if len(limits) > 0 {
-			parts = append(parts, verb+" "+its+" "+noun+" "+text.Join(Each(limits, w.Limit), "and"))
+			parts = append(parts, verb+" "+its+" "+noun+" "+text.Join(terse.Each(limits, w.Limit), "and"))
 		}
 	}
 	add("crosses", "red line", a.RedLines)
@@ -150,7 +151,7 @@ func (w Words) Rule(r terms.Rule) string {
 	case terms.RuleAllBut:
 		return "at most " + Counted(r.N, "member does", "members do") + " not consent"
 	}
-	parts := Each(r.Rules, func(part terms.Rule) string { return bracketed(w.Rule(part), len(part.Rules) > 1) })
+	parts := terse.Each(r.Rules, func(part terms.Rule) string { return bracketed(w.Rule(part), len(part.Rules) > 1) })
 	if r.Kind == terms.RuleAny {
 		return strings.Join(parts, ", or ")
 	}
@@ -213,7 +214,7 @@ func (w Words) Condition(c terms.Condition) string {
 		if len(c.Any) > 0 {
 			parts, join = c.Any, " or "
 		}
-		clause = cmp.Or(strings.Join(Each(parts, func(part terms.Condition) string {
+		clause = cmp.Or(strings.Join(terse.Each(parts, func(part terms.Condition) string {
 			return bracketed(w.Condition(part), len(parts) > 1 && (part.Not && part.Plan+part.Step == "" || len(part.All)+len(part.Any) > 1))
 		}), join), "always")
 	}
@@ -306,12 +307,4 @@ func bracketed(s string, needed bool) string {
 		return "(" + s + ")"
 	}
 	return s
-}
-
-func Each[T any](items []T, write func(T) string) []string {
-	words := make([]string, len(items))
-	for i, x := range items {
-		words[i] = write(x)
-	}
-	return words
 }

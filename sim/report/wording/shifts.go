@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/text"
@@ -24,18 +25,18 @@ func (w Words) eitherWay(p *account.Plan) string {
 func (w Words) EitherWayInShort(p *account.Plan) string {
 	state, _ := w.faultlessState(p.Faultless)
 	other := strings.ToLower(state) + w.otherFailure(p)
-	return Only(p.HasOtherBlockers(), w.noFrom(p.View)) + " (it fails either way: without faults, " + other + ")"
+	return terse.Only(p.HasOtherBlockers(), w.noFrom(p.View)) + " (it fails either way: without faults, " + other + ")"
 }
 
 // otherFailure continues the outcome without faults with what else differs.
 func (w Words) otherFailure(p *account.Plan) string {
 	x := p.Faultless
-	words := Only(x.Version != max(1, p.View.Version), fmt.Sprint(" at version ", x.Version))
-	words += Only(x.Stage != p.View.Stage, w.InStage(x.Procedure, x.Stage))
+	words := terse.Only(x.Version != max(1, p.View.Version), fmt.Sprint(" at version ", x.Version))
+	words += terse.Only(x.Stage != p.View.Stage, w.InStage(x.Procedure, x.Stage))
 	if missing := account.MissingConsents(x); len(x.Tally.Object) == 0 && len(missing) > 0 {
 		return words + " for lack of the consent of " + w.ListAmid(missing)
 	}
-	return words + Only(p.HasOtherBlockers(), w.noFrom(x))
+	return words + terse.Only(p.HasOtherBlockers(), w.noFrom(x))
 }
 
 func (w Words) noFrom(v *terms.PlanView) string {

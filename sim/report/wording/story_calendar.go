@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -57,7 +58,7 @@ func (t *Timeline) FoldSteps(events []terms.Event) []terms.Event {
 func (t *Timeline) stepEvent(e *terms.Event) string {
 	f := e.Facts
 	if f == nil {
-		return e.Detail + Only(e.Until != 0, " by "+t.Until(e.Until))
+		return e.Detail + terse.Only(e.Until != 0, " by "+t.Until(e.Until))
 	}
 	line := t.Step(f.Step) + " is " + string(f.Is)
 	switch missed := t.Streaks[Duty{f.Step, e.Capitals[0]}].ended; {
@@ -85,8 +86,8 @@ func every(d terms.Duration) string {
 func (w Words) periodsState(x *terms.StepView, a *terms.Agreement) string {
 	var parts []string
 	if x.Kept+x.Missed+x.Unanswered > 0 {
-		parts = append(parts, "done in "+text.Count(x.Kept, "period")+Only(x.Missed > 0, fmt.Sprintf(", missed in %d", x.Missed))+
-			Only(x.Unanswered > 0, fmt.Sprintf(", reported as done but not confirmed in %d", x.Unanswered)))
+		parts = append(parts, "done in "+text.Count(x.Kept, "period")+terse.Only(x.Missed > 0, fmt.Sprintf(", missed in %d", x.Missed))+
+			terse.Only(x.Unanswered > 0, fmt.Sprintf(", reported as done but not confirmed in %d", x.Unanswered)))
 	}
 	switch over := a.Status == terms.Expired || a.Status == terms.Collapsed; {
 	case over && len(parts) > 0:
@@ -126,12 +127,12 @@ func (w Words) Requests(a *terms.Agreement) (lines []string) {
 		if m.At != 0 {
 			return " " + to + " " + w.Until(m.At)
 		}
-		return Only(m.After != 0, " by "+Span(m.After))
+		return terse.Only(m.After != 0, " by "+Span(m.After))
 	}
 	if x := a.Extension; x != nil && isRequested(x) {
 		votes := strings.Join(w.tally(w.Book.Extension(&x.Tally)), "; ")
 		if slices.ContainsFunc(x.Ends, func(e terms.NamedEnd) bool { return e.For != x.For }) {
-			ends := Each(x.Ends, func(e terms.NamedEnd) string { return w.Name(e.Capital) + longer(e.For, "until") })
+			ends := terse.Each(x.Ends, func(e terms.NamedEnd) string { return w.Name(e.Capital) + longer(e.For, "until") })
 			lines = append(lines, "Votes on an extension: "+votes+
 				". Longest extension each capital accepts: "+strings.Join(ends, "; ")+".")
 		} else {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 )
@@ -48,7 +49,7 @@ func (w Words) Blockers(p *account.Plan) []string {
 			blocking = append(blocking, a)
 		}
 	}
-	return Each(w.groupsOf(blocking), func(g positionGroup) string { return w.ListAll(g.capitals) + " " + g.did + "." })
+	return terse.Each(w.groupsOf(blocking), func(g positionGroup) string { return w.ListAll(g.capitals) + " " + g.did + "." })
 }
 
 func (w Words) hasNoVeto(who []string) string {
@@ -81,7 +82,7 @@ func (w Words) departure(a account.Answer, v *terms.PlanView) string {
 // EndedAnswer writes "its consent", with the version if that is not the last one.
 func (w Words) EndedAnswer(x *account.EndedAnswer, v *terms.PlanView) string {
 	m := &terms.Move{Verb: x.Verb}
-	return w.Its([]string{x.Capital}) + " " + MoveNoun(m) + Only(x.Version < v.Version, toVersion(m, x.Version))
+	return w.Its([]string{x.Capital}) + " " + MoveNoun(m) + terse.Only(x.Version < v.Version, toVersion(m, x.Version))
 }
 
 // uncounted names the last answers that the adoption of a plan did not count.
@@ -122,7 +123,7 @@ func (w Words) powerlessVetoes(p *account.Plan) []string {
 		they, _ := w.Pronouns(who)
 		lacksVeto = w.ListAll(who) + " had no veto when " + they + " tried to use one"
 	}
-	lines := []string{lacksVeto + ", so " + w.Its(who) + " veto" + Only(len(who) > 1, "es") + " did not count as a no vote."}
+	lines := []string{lacksVeto + ", so " + w.Its(who) + " veto" + terse.Only(len(who) > 1, "es") + " did not count as a no vote."}
 	for _, id := range who {
 		if a := p.Answer(id); a.IsMove() && a.Counts != terms.Absent {
 			lines = append(lines, w.Whose(id)+" earlier "+countedNouns[a.Counts]+" still counts.")

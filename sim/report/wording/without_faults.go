@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/text"
@@ -49,7 +50,7 @@ func (w Words) Technical(p *account.Plan) string {
 // WithoutFaults says in a sentence how a plan fares without the faults of its run, or that this is
 // not known. It can return "". Like [Words.Book], it is for Parley's own packages.
 func (w Words) WithoutFaults(p *account.Plan) string {
-	return w.withoutFaults(p) + Only(p.Share == account.NoneNeeded, " Removing just one of these faults is not enough.")
+	return w.withoutFaults(p) + terse.Only(p.Share == account.NoneNeeded, " Removing just one of these faults is not enough.")
 }
 
 func (w Words) withoutFaults(p *account.Plan) string {
@@ -167,7 +168,7 @@ func (w Words) Hindrances(p *account.Plan) (all []string) {
 		these := alike[harm]
 		for _, h := range these {
 			plan := func(id string) string {
-				return Only(h.OldVersion > 0, fmt.Sprint("version ", h.OldVersion, " of ")) + w.Plan(id)
+				return terse.Only(h.OldVersion > 0, fmt.Sprint("version ", h.OldVersion, " of ")) + w.Plan(id)
 			}
 			moves = append(moves, Without([]string{w.WhoseAmid(h.Move.Capital) + " " + w.Noun(&h.Move, plan)}, moves)...)
 			capitals = append(capitals, Without([]string{h.Move.Capital}, capitals)...)
@@ -237,7 +238,7 @@ func (w Words) WhoIsBound(with, without *terms.PlanView) string {
 			parts = append(parts, w.ListAmid(who)+" "+t.is)
 		}
 	}
-	return Only(parts != nil, " with "+strings.Join(parts, ", and "))
+	return terse.Only(parts != nil, " with "+strings.Join(parts, ", and "))
 }
 
 // wouldBind writes, after "would", whom an agreement binds otherwise without faults.

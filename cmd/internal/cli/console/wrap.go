@@ -8,6 +8,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/terse"
 )
 
 // wordPattern matches a word with the spaces before it. A quotation counts as one word, since it is often meant to be copied.
@@ -60,14 +61,10 @@ func wrapLines(sentences string, width int) []string {
 }
 
 // fillLines returns at least one line.
-func fillLines(paragraph string, width int) (lines []string) {
-	line := ""
-	for _, word := range wordPattern.FindAllString(paragraph, -1) {
-		if line != "" && ansi.StringWidth(line+word) > width {
-			lines = append(lines, line)
-			line, word = "", strings.TrimLeft(word, " ")
-		}
-		line += word
+func fillLines(paragraph string, width int) []string {
+	words := wordPattern.FindAllString(paragraph, -1)
+	if words == nil {
+		return []string{""}
 	}
-	return append(lines, line)
+	return terse.Fill(words, "", width, width)
 }

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -88,7 +89,7 @@ func onto(open *terms.Charter, s *model.Scenario) *model.Scenario {
 		places[t.ID] = i
 	}
 	asInFile := func(a, b terms.Setting) int { return places[a.Term] - places[b.Term] }
-	plans := each(s.Plans, func(p model.Plan) model.Plan {
+	plans := terse.Each(s.Plans, func(p model.Plan) model.Plan {
 		p.Draft.Terms = slices.SortedFunc(slices.Values(p.Draft.Terms), asInFile) // the agenda gets them in this order
 		p.Draft = r.Draft(p.Draft)
 		return p

@@ -3,6 +3,7 @@ package agenda
 import (
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -19,10 +20,10 @@ func Whole(live *terms.Charter, file *model.Scenario) *model.Scenario {
 		Meet(&s.Charter, []terms.Setting{{Term: r.term(t.ID)}})
 	}
 	s.Plans = onto(live, file).Plans
-	s.Script = each(s.Script, r.step)
-	s.Expect = each(s.Expect, r.expectation)
-	s.Parties = each(s.Parties, r.party)
-	s.Requirements = each(s.Requirements, func(x model.Requirement) model.Requirement {
+	s.Script = terse.Each(s.Script, r.step)
+	s.Expect = terse.Each(s.Expect, r.expectation)
+	s.Parties = terse.Each(s.Parties, r.party)
+	s.Requirements = terse.Each(s.Requirements, func(x model.Requirement) model.Requirement {
 		x.If, x.Then = r.tests(x.If), r.tests(x.Then)
 		return x
 	})
@@ -31,11 +32,11 @@ func Whole(live *terms.Charter, file *model.Scenario) *model.Scenario {
 
 func (r Rewriter) test(t terms.Test) terms.Test { return *r.condition(terms.Condition{Test: &t}).Test }
 
-func (r Rewriter) tests(all []terms.Test) []terms.Test { return each(all, r.test) }
+func (r Rewriter) tests(all []terms.Test) []terms.Test { return terse.Each(all, r.test) }
 
 func (r Rewriter) expectation(e model.Expectation) model.Expectation {
 	e.Terms, e.Condition = r.tests(e.Terms), r.optional(e.Condition)
-	e.All, e.Any = each(e.All, r.expectation), each(e.Any, r.expectation)
+	e.All, e.Any = terse.Each(e.All, r.expectation), terse.Each(e.Any, r.expectation)
 	return e
 }
 
@@ -54,7 +55,7 @@ func (r Rewriter) step(s model.Step) model.Step {
 }
 
 func (r Rewriter) party(p model.Party) model.Party {
-	p.Scores = each(p.Scores, func(x model.Score) model.Score {
+	p.Scores = terse.Each(p.Scores, func(x model.Score) model.Score {
 		return model.Score{Term: r.term(x.Term), Test: r.test(x.Test), Points: x.Points}
 	})
 	if p.Policy != nil {
@@ -65,14 +66,14 @@ func (r Rewriter) party(p model.Party) model.Party {
 
 func (r Rewriter) policy(p model.Policy) model.Policy {
 	for _, limits := range []*[][]terms.Test{&p.RedLines, &p.Needs, &p.Accepts, &p.Unsure.RedLines, &p.Unsure.Needs} {
-		*limits = each(*limits, r.tests)
+		*limits = terse.Each(*limits, r.tests)
 	}
-	p.Unsure.Scores = each(p.Unsure.Scores, r.term)
-	p.Joins = each(p.Joins, func(j model.Join) model.Join {
+	p.Unsure.Scores = terse.Each(p.Unsure.Scores, r.term)
+	p.Joins = terse.Each(p.Joins, func(j model.Join) model.Join {
 		if j.Value != nil {
 			j.Value = new(r.value(j.Term, *j.Value))
 		}
-		j.Term, j.Requires = r.term(j.Term), each(j.Requires, r.condition)
+		j.Term, j.Requires = r.term(j.Term), terse.Each(j.Requires, r.condition)
 		return j
 	})
 	return p

@@ -3,6 +3,7 @@ package keep
 import (
 	"cmp"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 )
@@ -34,9 +35,9 @@ func capital(c *terms.Capital) string {
 		weights.add(word(w.Name), scenarios.WriteNumber(w.Value))
 	}
 	m.add("name", word(cmp.Or(c.Name, c.ID)))
-	m.add("role", only(c.Role != terms.Mediator, word(c.Role)))
+	m.add("role", terse.Only(c.Role != terms.Mediator, word(c.Role)))
 	m.add("weights", weights.String())
-	m.add("voter", only(c.NonVoter, "false"))
+	m.add("voter", terse.Only(c.NonVoter, "false"))
 	return m.String()
 }
 
@@ -78,7 +79,7 @@ func procedure(p *terms.Procedure, zone terms.Zone) (m mapping) {
 	var stages []string
 	for i, s := range p.Stages {
 		var stage mapping
-		stage.add("name", only(s.Name != count(i+1), word(s.Name)))
+		stage.add("name", terse.Only(s.Name != count(i+1), word(s.Name)))
 		stage.add("members", words(s.Members))
 		stage.add("rule", rule(s.Rule))
 		stage.add("window", moment(terms.Moment{After: s.Window, At: s.Closes}, zone))

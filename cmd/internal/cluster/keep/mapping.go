@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 )
@@ -47,18 +48,11 @@ func listOf[T any](items []T, write func(T) string) string {
 	return "[" + strings.Join(written, ", ") + "]"
 }
 
-func only(isGiven bool, value string) string {
-	if isGiven {
-		return value
-	}
-	return ""
-}
-
-func word[T ~string](s T) string     { return only(s != "", scenarios.WriteText(string(s))) }
+func word[T ~string](s T) string     { return terse.Only(s != "", scenarios.WriteText(string(s))) }
 func words(all []string) string      { return listOf(all, scenarios.WriteText) }
-func count(n int) string             { return only(n != 0, strconv.Itoa(n)) }
-func number(n terms.Number) string   { return only(n != 0, scenarios.WriteNumber(n)) }
-func length(d terms.Duration) string { return only(d != 0, span(d)) }
+func count(n int) string             { return terse.Only(n != 0, strconv.Itoa(n)) }
+func number(n terms.Number) string   { return terse.Only(n != 0, scenarios.WriteNumber(n)) }
+func length(d terms.Duration) string { return terse.Only(d != 0, span(d)) }
 
 // span is like length, but also writes 0.
 func span(d terms.Duration) string { return scenarios.WriteValue(terms.Span(d)) }

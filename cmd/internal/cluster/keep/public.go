@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/cmd/internal/cluster/agenda"
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -15,7 +16,7 @@ func Public(s *model.Scenario) (text string, plans []string) {
 	declare(all, nil)
 	c := &all.Charter
 	lines := mapping{"# The capitals, rules and plans of the cluster. Every capital has this file."}
-	lines.add("format", only(c.Rules().HasOwnWords(), "2"))
+	lines.add("format", terse.Only(c.Rules().HasOwnWords(), "2"))
 	lines.add("scenario", word(c.Conference))
 	lines.addCalendar(c)
 	lines.addCharter(c)
@@ -27,7 +28,7 @@ func Public(s *model.Scenario) (text string, plans []string) {
 }
 
 func (m *mapping) addCalendar(c *terms.Charter) {
-	m.add("zone", only(c.Zone != 0, word(c.Zone.Offset())))
+	m.add("zone", terse.Only(c.Zone != 0, word(c.Zone.Offset())))
 	m.add("start", moment(terms.MomentAt(c.Start), c.Zone))
 }
 

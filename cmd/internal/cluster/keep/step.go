@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -35,7 +36,7 @@ func move(m *terms.Move, zone terms.Zone) (keys mapping) {
 	}
 	keys.add("against", word(m.Against))
 	keys.add("citing", words(m.Citing))
-	keys.add("consents", only(m.NoConsent, "false"))
+	keys.add("consents", terse.Only(m.NoConsent, "false"))
 	keys.add("saying", word(m.Text))
 	keys.add("set", settings(m.Set))
 	keys.add("drop", words(m.Drop))
@@ -59,8 +60,8 @@ func fault(f *model.Fault, at terms.Duration) mapping {
 func Fault(f *model.Fault) string {
 	var keys mapping
 	keys.add(word(f.Kind), cmp.Or(listOf(f.Sides, words), links(f.Links), targets(f), "everything"))
-	keys.add("by", only(f.By > 0, textfile.Duration(f.By)))
-	keys.add("rate", only(f.Rate > 0, strconv.FormatFloat(100*f.Rate, 'g', 5, 64)+"%"))
+	keys.add("by", terse.Only(f.By > 0, textfile.Duration(f.By)))
+	keys.add("rate", terse.Only(f.Rate > 0, strconv.FormatFloat(100*f.Rate, 'g', 5, 64)+"%"))
 	return strings.Join(keys, ", ")
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cluster/agenda"
 	"github.com/parley-sim/parley/cmd/internal/cluster/notes"
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -215,7 +216,7 @@ func (t *Typed) script(withVersions bool) (lines []string) {
 			if isLost && a.move.Verb == terms.VerbAmend {
 				hasLostText[a.move.Plan] = true
 			}
-			step.add("retry", only(isLost, "false"))
+			step.add("retry", terse.Only(isLost, "false"))
 		}
 		lines = append(lines, "- "+step.String())
 	}
@@ -229,7 +230,7 @@ func (t *Typed) outcomes() (lines []string) {
 		claim.add("outcome", string(v.Outcome))
 		// A longer run would close an open vote. The time also says that a horizon shorter than a window is intended.
 		needsTime := v.Outcome == terms.Open || t.horizon() < t.longestWindow()
-		claim.add("at", only(needsTime, span(t.horizon())))
+		claim.add("at", terse.Only(needsTime, span(t.horizon())))
 		lines = append(lines, "- "+claim.String())
 	}
 	return lines

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/cmd/internal/cluster/notes"
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -198,7 +199,7 @@ func TestEveryFaultIsWrittenBack(t *testing.T) {
 				links = append(links, l.From+l.To)
 			}
 			slices.Sort(links)
-			return f, fmt.Sprint(f.Kind, f.By, f.Rate, slices.Compact(links), only(f.Kind != model.FaultHeal, words(f.Capitals)))
+			return f, fmt.Sprint(f.Kind, f.By, f.Rate, slices.Compact(links), terse.Only(f.Kind != model.FaultHeal, words(f.Capitals)))
 		}
 		f, want := meaning("{at: 0h, " + step + "}")
 		if _, got := meaning(fault(f, 0).String()); got != want {

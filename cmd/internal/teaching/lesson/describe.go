@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/text"
@@ -13,7 +14,7 @@ import (
 // restart (London and Paris) on day 5, 09:00.
 func (s *submission) describe(acts []act) string {
 	first := acts[0]
-	acts = those(acts, first.isLike)
+	acts = terse.Filter(acts, first.isLike)
 	var targets []string
 	for _, a := range acts {
 		from, to := s.names(a.target.From), s.names(a.target.To)

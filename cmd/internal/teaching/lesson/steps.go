@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/exercises"
@@ -46,24 +47,15 @@ type scripts struct {
 
 func compare(given, mine *model.Scenario, rules []exercises.StepRule) *scripts {
 	c := &scripts{scenario: mine, rules: rules, mine: actsOf(mine.Script, mine), given: actsOf(given.Script, mine)}
-	c.fixed = those(c.given, func(a act) bool {
+	c.fixed = terse.Filter(c.given, func(a act) bool {
 		return !slices.ContainsFunc(rules, func(r exercises.StepRule) bool { return c.fits(&r, &a.step) })
 	})
 	return c
 }
 
-func those(acts []act, fit func(act) bool) (all []act) {
-	for _, a := range acts {
-		if fit(a) {
-			all = append(all, a)
-		}
-	}
-	return all
-}
-
 // doTheSame reports whether two scripts without rules differ only in their spelling.
 func (c *scripts) doTheSame() bool {
-	hasSameMoves := slices.EqualFunc(those(c.mine, act.isMove), those(c.given, act.isMove), act.is)
+	hasSameMoves := slices.EqualFunc(terse.Filter(c.mine, act.isMove), terse.Filter(c.given, act.isMove), act.is)
 	return hasSameMoves && c.forbidden() == nil && c.missing() == nil
 }
 
@@ -75,7 +67,7 @@ func (c *scripts) counts(a act) bool {
 
 // forbidden returns the new acts that no rule allows.
 func (c *scripts) forbidden() []act {
-	return those(c.mine, func(a act) bool {
+	return terse.Filter(c.mine, func(a act) bool {
 		allows := func(r exercises.StepRule) bool { return c.describes(&r, a) }
 		return !slices.ContainsFunc(c.fixed, a.is) && c.counts(a) && !slices.ContainsFunc(c.rules, allows)
 	})
@@ -83,12 +75,12 @@ func (c *scripts) forbidden() []act {
 
 // surplus returns the first acts beyond the limit of a rule. Faults of one kind and time count as one.
 func (c *scripts) surplus() []act {
-	exempt := slices.Concat(c.fixed, those(c.given, func(a act) bool { return a.isEnd }))
+	exempt := slices.Concat(c.fixed, terse.Filter(c.given, func(a act) bool { return a.isEnd }))
 	for _, r := range c.rules {
 		if r.Most == 0 {
 			continue
 		}
-		acts := those(c.mine, func(a act) bool { return c.describes(&r, a) && !slices.ContainsFunc(exempt, a.is) })
+		acts := terse.Filter(c.mine, func(a act) bool { return c.describes(&r, a) && !slices.ContainsFunc(exempt, a.is) })
 		n := 0
 		for i, a := range acts {
 			if a.isMove() || !slices.ContainsFunc(acts[:i], a.isLike) {
@@ -138,7 +130,7 @@ func (c *scripts) wouldMatter(a act) bool {
 
 // movesBefore counts the fixed moves that have the time of an act, and come before it.
 func (c *scripts) movesBefore(acts []act, i int) int {
-	return len(those(acts[:i], func(a act) bool {
+	return len(terse.Filter(acts[:i], func(a act) bool {
 		return a.isMove() && a.hasTimeOf(acts[i]) && slices.ContainsFunc(c.fixed, a.is)
 	}))
 }

@@ -17,7 +17,7 @@ import (
 // outside the standard library, and "-" before a pattern takes packages out again.
 var layers = []struct{ who, mustNotImport, why string }{
 	{"node/...", "scenarios/... sim/... cmd/...", "a capital knows no scenarios"},
-	{"scenarios/...", "node/... -node/terms -node/support/textfile sim/... cmd/...", "a file says nothing of how it is played"},
+	{"scenarios/...", "node/... -node/terms -node/support/terse -node/support/textfile sim/... cmd/...", "a file says nothing of how it is played"},
 	{"sim/...", "cmd/...", "the simulator knows no command line"},
 
 	{"node/support/...", "ours -node/support/...", "general helpers know nothing of Parley"},
@@ -35,9 +35,9 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"scenarios/internal/message", "ours -node/terms", "these lie below the model"},
 	{"ours -cmd/internal/tests/... -sim/simtest/...", "scenarios/internal/testutil sim/simtest/... cmd/internal/tests/...", "only tests use these"},
 	{"scenarios/lazy scenarios/internal/spelling scenarios/internal/yamltree scenarios/exercises",
-		"ours -node/terms -node/support/textfile -scenarios/lazy", "they do not know what a scenario's keys mean"},
+		"ours -node/terms -node/support/terse -node/support/textfile -scenarios/lazy", "they do not know what a scenario's keys mean"},
 	{"sim/bubble sim/network sim/text cmd/internal/web/htmlfile sim/report/sheet sim/mediation/document sim/simtest/grown",
-		"ours -node/support/textfile -node/support/advice", "these know no scenarios"},
+		"ours -node/support/terse -node/support/textfile -node/support/advice", "these know no scenarios"},
 	{"sim/agent", "ours -node/support/child -node/support/textfile", "it does not know what a program says"},
 	{"sim/check", "ours -node/terms", "it checks a run independently"},
 	{"sim/policy sim/policy/bargain", "ours -node/terms -scenarios -scenarios/model -sim/policy", "a capital decides without nodes, and without the limits of others"},
@@ -49,7 +49,7 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"sim/report", "sim/analysis/...", "a report says what happened"},
 	{"sim/explain/account", "ours -node/terms -scenarios -scenarios/model -sim -sim/explain/replay -sim/observe/outages " +
 		"-sim/internal/quorum -sim/internal/deadline -sim/internal/veto -sim/internal/hold " +
-		"-sim/internal/meaning",
+		"-sim/internal/meaning -node/support/terse",
 		"every output words the account, so it words nothing"},
 	{"sim/explain/contrast", "ours -node/terms -scenarios -scenarios/model -sim -sim/explain/account -sim/internal/deadline",
 		"it compares two runs, and neither plays nor words them"},

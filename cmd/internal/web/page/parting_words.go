@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/text"
@@ -35,7 +36,7 @@ func tellParting(sides [2]*side, x, y *occurrence) string {
 	case x.fault != nil:
 		return opening + tellFault(own, x.fault)
 	case y == nil:
-		return opening + "when " + own.clause(x) + " " + own.where + only(x.event == nil, ", but not "+other.where) + own.after(x) + "."
+		return opening + "when " + own.clause(x) + " " + own.where + terse.Only(x.event == nil, ", but not "+other.where) + own.after(x) + "."
 	case y.at != x.at:
 		later := text.UpperFirst(other.where) + ", that happens on " + moment(y.at, other.words) + "."
 		return opening + "when " + own.clause(x) + " " + own.where + own.after(x) + ". " + later
@@ -74,7 +75,7 @@ func (s *side) clause(x *occurrence) string {
 func (s *side) after(x *occurrence) string {
 	m := &x.entry.Move
 	followsMove := x.event != nil && x.event.Plan == m.Plan && x.at == m.Time && !x.entry.Result.Refused
-	return only(followsMove, ", after "+s.words.WhoseAmid(m.Capital)+" "+wording.MoveNoun(m))
+	return terse.Only(followsMove, ", after "+s.words.WhoseAmid(m.Capital)+" "+wording.MoveNoun(m))
 }
 
 // moveName names a move with its capital and its plan: "Cairo's consent to truce".
@@ -84,7 +85,7 @@ func (s *side) moveName(m *terms.Move) string {
 		terms.VerbPropose: "of", terms.VerbVeto: "of", terms.VerbWithdraw: "of", terms.VerbDenounce: "of",
 	}
 	name := s.words.WhoseAmid(m.Capital) + " " + wording.MoveNoun(m)
-	return name + only(m.Plan != "", " "+cmp.Or(prepositions[m.Verb], "on")+" "+s.words.ListedPlan(m.Plan))
+	return name + terse.Only(m.Plan != "", " "+cmp.Or(prepositions[m.Verb], "on")+" "+s.words.ListedPlan(m.Plan))
 }
 
 // otherContent says how the same event differs between two runs.
@@ -121,7 +122,7 @@ func otherFate(own, other *side, x, y *occurrence) string {
 // tellOrder says that two runs differ only in the order of simultaneous moves, of which x is the first.
 func tellOrder(s *side, x *occurrence) string {
 	plan := x.entry.Move.Plan
-	subject := "the moves" + only(plan != "", " on "+s.words.ListedPlan(plan))
+	subject := "the moves" + terse.Only(plan != "", " on "+s.words.ListedPlan(plan))
 	return "The order of " + subject + " on " + moment(x.at, s.words) + " differs."
 }
 
@@ -134,12 +135,4 @@ func tellEnds(sides [2]*side) string {
 	}
 	return fmt.Sprintf("%s The run ends on %s %s, and on %s %s.", same,
 		moment(a.Report.EndedAt, a.words), a.where, moment(b.Report.EndedAt, b.words), b.where)
-}
-
-// only returns some words if a condition holds, and otherwise "".
-func only(holds bool, words string) string {
-	if holds {
-		return words
-	}
-	return ""
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/mediation/standing"
@@ -191,7 +192,7 @@ func (c *Conference) blockers(p *account.Plan) string {
 	case !slices.ContainsFunc(p.Answers, func(a account.Answer) bool { return a.IsMove() || a.Fault != nil || a.Ended != nil }):
 		return "No votes have been recorded yet."
 	default:
-		return fmt.Sprintf("%d of %d %s consented.", yes, len(asked), standing.Plural(yes, "has", "have"))
+		return fmt.Sprintf("%d of %d %s consented.", yes, len(asked), terse.Plural(yes, "has", "have"))
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim/text"
 )
 
@@ -19,16 +20,14 @@ func wrap(words string, first, rest int) []string {
 	})
 }
 
-func wrapProse(words string, first, rest int) []string {
-	lines, room := []string{""}, first
-	for word := range strings.SplitSeq(words, " ") {
-		word = strings.ReplaceAll(word, "\u00a0", " ")
-		last := &lines[len(lines)-1]
-		if longer := strings.TrimPrefix(*last+" "+word, " "); text.Columns(longer) <= room {
-			*last = longer
-			continue
+func wrapProse(words string, first, rest int) (lines []string) {
+	room := first
+	for _, line := range terse.Fill(strings.Split(words, " "), " ", first, rest) {
+		line = strings.ReplaceAll(strings.TrimPrefix(line, " "), "\u00a0", " ")
+		if text.Columns(line) > room {
+			line = ansi.Wrap(line, max(room, 2), "")
 		}
-		lines, room = append(lines, strings.Split(ansi.Wrap(word, max(rest, 2), ""), "\n")...), rest
+		lines, room = append(lines, strings.Split(line, "\n")...), rest
 	}
 	return lines
 }
@@ -56,16 +55,4 @@ func Labelled(p *text.Page, label string, look text.Look, lines ...string) {
 			label = ""
 		}
 	}
-}
-
-// Packed joins as many items into each line as fit a width.
-func Packed(items []string, between string, width int) (lines []string) {
-	for _, item := range items {
-		if n := len(lines) - 1; n >= 0 && text.Columns(lines[n]+between+item) <= width {
-			lines[n] += between + item
-		} else {
-			lines = append(lines, item)
-		}
-	}
-	return lines
 }
