@@ -110,7 +110,7 @@ func TestAForkedCapitalIsRepaired(t *testing.T) {
 	closeHost(t, repaired)
 	for applied := range last + 1 {
 		storeAppliedIndex(t, moscow, applied)
-		if got := configs[2].SetAside(); len(got) != 1 || got[0].Moves != 2 {
+		if got, _ := configs[2].ReadSetAside(); len(got) != 1 || got[0].Moves != 2 {
 			t.Errorf("with the stored index %d, SetAside() = %v; want one record with two dropped moves", applied, got)
 		}
 	}

@@ -84,9 +84,6 @@ func (a *Authority) sign(template *x509.Certificate, key crypto.PublicKey) (*x50
 	return x509.ParseCertificate(der)
 }
 
-// Conference returns the conference's name.
-func (a *Authority) Conference() string { return a.name }
-
 // Certificate returns the authority's own certificate, which capitals trust. The caller must not
 // change it.
 func (a *Authority) Certificate() *x509.Certificate { return a.cert }

@@ -39,8 +39,8 @@ func FuzzApply(f *testing.F) {
 		if err != nil {
 			return
 		}
-		New(Options{}).ApplyAll(sub)
-		sampleState().ApplyAll(sub)
+		New(Options{}).ApplySigned(sub, nil)
+		sampleState().ApplySigned(sub, nil)
 		m := sub.Moves[0]
 		New(Options{}).Apply(&m)
 		apply := func(m Move) *State {

@@ -103,7 +103,7 @@ func TestApplyAll(t *testing.T) {
 	var record []Entry
 	apply := func(index uint64, sub *Submission, want ...Result) {
 		t.Helper()
-		for i, r := range s.ApplyAll(sub) {
+		for i, r := range s.ApplySigned(sub, nil) {
 			if got := jsonText(Result{Code: r.Code, Repeat: r.Repeat, Sequence: r.Sequence}); got != jsonText(want[i]) {
 				t.Errorf("submission %d, move %d: got %s, want %s", index, i+1, got, jsonText(want[i]))
 			}

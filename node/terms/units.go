@@ -196,10 +196,6 @@ type Moment struct {
 // MomentAt returns a Moment that is a date, not a duration.
 func MomentAt(at Instant) Moment { return Moment{At: at.deadline(0)} }
 
-// From returns the moment as an instant. If the moment is a duration, this duration begins at
-// start. If the moment is a date before start, the result is start.
-func (m Moment) From(start Instant) Instant { return Zone(0).From(start, m) }
-
 // String writes a duration or an instant.
 func (m Moment) String() string {
 	if m.At == 0 {

@@ -46,11 +46,6 @@ type Lesson struct {
 	Parts     []string   `yaml:"parts"` // the parts of the file that may be changed, such as script, and paths of single values, such as plans/truce/terms
 	StepRules []StepRule `yaml:"steps"` // if Parts has script: the steps that may be added, changed or removed; none: all steps
 
-	// Steps is a regular expression for the lines of the steps that may be changed.
-	//
-	// Deprecated: use StepRules. No exercise sets Steps, and grading does not read it.
-	Steps string `yaml:"-"`
-
 	Facts     []string          `yaml:"facts"` // what must happen in each run of the unchanged file, such as "day 7: Maple pledges"
 	Questions []Question        `yaml:"questions"`
 	Checks    []Check           `yaml:"checks"`   // what the solution must achieve

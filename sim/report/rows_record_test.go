@@ -15,7 +15,7 @@ import (
 func TestRecordOfAdoptedPlan(t *testing.T) {
 	r := reporttest.PlayDirect(t, "testdata/agreements.yaml").Report
 	var b strings.Builder
-	write := report.RecordWriterOfCharter(&b, &r.Scenario.Charter, report.Options{})
+	write := report.RecordWriterFrom(wording.WordsForCommands(&r.Scenario.Charter), &b, 0, report.Options{})
 	for i := range r.Record {
 		if err := write(&r.Record[i]); err != nil {
 			t.Fatal(err)
@@ -44,7 +44,7 @@ func afterExpulsion(t *testing.T, procedure string) (record, plan string) {
 	s := reporttest.PlayWritten(t, strings.Replace(file, "south, isle]", "south, isle, lake]", 1), false).Scenario
 	var rows, votes strings.Builder
 	state, words := terms.New(terms.Options{NoHashes: true}), wording.WordsForCommands(&s.Charter)
-	write := report.RecordWriterOfCharter(&rows, &s.Charter, report.Options{})
+	write := report.RecordWriterFrom(wording.WordsForCommands(&s.Charter), &rows, 0, report.Options{})
 	for _, m := range []terms.Move{
 		{Verb: terms.VerbCharter, Charter: &s.Charter},
 		{Capital: "isle", Number: 1, Verb: terms.VerbPropose, Plan: "truce", Draft: &s.Plans[0].Draft},

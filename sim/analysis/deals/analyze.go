@@ -15,10 +15,6 @@ type Options struct {
 	Plan      string // id of a plan: a deal must pass all stages of this plan's procedure
 	Procedure string // name of a procedure: a deal must pass all stages of this procedure; not used if Plan is set
 
-	// MaxDeals is for callers that cannot wait: a lower limit than the constant [MaxDeals] for the
-	// deals that are compared. 0 sets none.
-	MaxDeals int
-
 	// Progress can be nil. It receives the share of the work that is done: a number from 0 to 1.
 	Progress func(part float64)
 }

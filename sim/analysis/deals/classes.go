@@ -1,7 +1,6 @@
 package deals
 
 import (
-	"cmp"
 	"fmt"
 	"math/big"
 	"slices"
@@ -12,7 +11,7 @@ import (
 
 // classifyAll decides which terms a deal can leave out, and puts all values into classes. It returns
 // an error if there are too many deals.
-func (m *space) classifyAll(o Options) error {
+func (m *space) classifyAll() error {
 	plain := slices.Clone(m.axes)
 	var optional []string
 	for i := range m.axes {
@@ -22,8 +21,8 @@ func (m *space) classifyAll(o Options) error {
 		}
 		m.classify(a)
 	}
-	err := m.checkSize(cmp.Or(o.MaxDeals, MaxDeals))
-	if err == nil || optional == nil || o.MaxDeals > 0 {
+	err := m.checkSize()
+	if err == nil || optional == nil {
 		return err
 	}
 	m.axes, m.partial = plain, true
@@ -31,7 +30,7 @@ func (m *space) classifyAll(o Options) error {
 	for i := range m.axes {
 		m.classify(&m.axes[i])
 	}
-	return m.checkSize(MaxDeals)
+	return m.checkSize()
 }
 
 // classify puts the values of a term into classes, in the order of their first values. Values are

@@ -153,7 +153,7 @@ func newModel(s *model.Scenario, o Options) (*space, error) {
 	if proc != nil {
 		m.setVotes()
 	}
-	return m, m.classifyAll(o)
+	return m, m.classifyAll()
 }
 
 // choosePlan returns the plan that the deals are about, and the procedure that decides on them. If
@@ -297,7 +297,7 @@ func (m *space) checkPoints() error {
 }
 
 // checkSize returns an error if there are too many deals. The error says which terms to leave out.
-func (m *space) checkSize(limit int) error {
+func (m *space) checkSize() error {
 	count := func(axes []axis) *big.Int {
 		n := big.NewInt(1)
 		for _, a := range axes {
@@ -306,7 +306,7 @@ func (m *space) checkSize(limit int) error {
 		return n
 	}
 	var out []string
-	rest, most := slices.Clone(m.axes), big.NewInt(int64(min(limit, MaxDeals)))
+	rest, most := slices.Clone(m.axes), big.NewInt(MaxDeals)
 	slices.SortStableFunc(rest, func(a, b axis) int { return cmp.Compare(len(a.classes), len(b.classes)) })
 	for ; count(rest).Cmp(most) > 0; rest = rest[:len(rest)-1] {
 		a := rest[len(rest)-1]

@@ -57,7 +57,6 @@ type Gesture struct {
 // The verbs that a gesture can give to a step. One of a list can turn into another of the same list.
 var (
 	Moves      = []string{"consent", "veto", "object", "abstain", "propose", "amend"}
-	Answers    = Moves[:4]
 	NodeFaults = []string{"crash", "isolate", "partition", "cut"}
 )
 

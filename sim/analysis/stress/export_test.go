@@ -17,3 +17,6 @@ func OriginOf(f *Finding) string { return f.origin().ID }
 
 // EffectOf returns what the column EFFECT says of a finding.
 func EffectOf(f *Finding) string { return f.explanation.Effect }
+
+// Shortest returns the shortest fault that changes an outcome, or nil if there is none.
+func (r *Result) Shortest() *Finding { return shortestOf(r.Findings) }

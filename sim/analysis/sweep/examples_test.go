@@ -1,11 +1,9 @@
 package sweep
 
 import (
-	"bytes"
 	"context"
 	"reflect"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -84,15 +82,6 @@ script: [{at: 0h, propose: truce, by: london}, {at: 1d, consent: truce, by: kyiv
 	summary := sum.Summary()
 	if got := summary.Plans[0].Depends; len(got) > 0 {
 		t.Errorf("the number of faults is measured: %+v", got)
-	}
-	var header bytes.Buffer
-	if _, err := w.NewWriter("runs.jsonl", Shard{}, &header); err != nil {
-		t.Fatal(err)
-	}
-	for text, want := range map[string]bool{header.String(): false, strings.Replace(header.String(), `,"faults_apart":true`, "", 1): true} {
-		if r, err := NewReader("runs.jsonl", strings.NewReader(text)); err != nil || r.Sweep.measuresFaults != want {
-			t.Errorf("%s: want measuresFaults to be %t: %v", text, want, err)
-		}
 	}
 	examples, err := sum.Examples(t.Context(), summary, play)
 	if err != nil || len(examples) == 0 {

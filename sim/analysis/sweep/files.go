@@ -28,7 +28,7 @@ type fileHeader struct {
 	On    string `json:"on,omitempty"`    // only in format 1, instead of Config.Direct: virtual or direct
 	Shard string `json:"shard,omitempty"` // the part of the sweep, such as 2/8: see the type Shard; "" for the whole sweep
 
-	// FaultsApart is missing in the files of releases up to 0.5.0, if they have random faults: see Sweep.measuresFaults.
+	// FaultsApart says that the sweep has random faults. Releases up to 0.5.0 did not write it, and no summary depends on it.
 	FaultsApart bool `json:"faults_apart,omitempty"`
 
 	// KeepsWords is missing in the files of releases up to 0.9.0: see model.StoredUpTo9.
@@ -56,7 +56,7 @@ func (h *fileHeader) origin() model.Origin {
 // file does not contain the scenario.
 func (w *Sweep) NewWriter(name string, s Shard, to io.Writer) (write func(*Result) error, err error) {
 	if !strings.HasSuffix(name, ".csv") {
-		h := fileHeader{Format: format, Config: w.Config, Shard: s.String(), FaultsApart: w.hasRandomFaults() && !w.measuresFaults}
+		h := fileHeader{Format: format, Config: w.Config, Shard: s.String(), FaultsApart: w.hasRandomFaults()}
 		h.KeepsWords = w.Base.Origin != model.StoredUpTo9
 		if w.first {
 			h.Format = 1
@@ -187,7 +187,6 @@ func newReader(file string, in io.Reader) (*Reader, error) {
 	if h.Format == 1 {
 		r.Sweep.useFirstFormat()
 	}
-	r.Sweep.measuresFaults = !h.FaultsApart
 	r.next = r.Shard.First()
 	return r, nil
 }

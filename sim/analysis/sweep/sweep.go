@@ -56,10 +56,6 @@ type Sweep struct {
 	first   bool              // the sweep comes from a results file of format 1
 
 	hasChance bool // two runs of the same case can differ
-
-	// measuresFaults keeps the number of random faults in PlanSummary.Depends, so that the results of an
-	// earlier release give the JSON that they gave. The report leaves it out.
-	measuresFaults bool
 }
 
 // New returns the sweep of a configuration. The error says what is wrong with the configuration.

@@ -207,7 +207,6 @@ type Tried struct {
 	Failed   int          `json:"failed"`    // how many runs failed for a technical reason; 0 with Options.NoMachines
 
 	Bounded        int `json:"bounded"`          // of how many lengths and times only a few other values were tried
-	Dropped        int `json:"dropped"`          // always 0: a change is played on real Raft only if no other run can show its outcome, so Raft overturns no flip
 	Idle           int `json:"idle"`             // how many single changes were not tried, since they change a term that matters to nobody
 	PairsOfAnswers int `json:"pairs_of_answers"` // how many pairs of two answers were not tried, since there are too many; all answers together were tried instead
 	PairsOfValues  int `json:"pairs_of_values"`  // how many pairs with a change of a value were not tried, since there are too many

@@ -6,7 +6,6 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/internal/deadline"
 )
 
 // Hindrance is what a fault did to a capital.
@@ -106,19 +105,6 @@ func (b *Book) Stall(at terms.Instant) {
 		b.machines.outages = map[string][]span{}
 	}
 	b.Reach(at)
-}
-
-// Lose tells the book of a real conference that a move was made at a time, and never recorded.
-func (b *Book) Lose(m *terms.Move, at terms.Instant) {
-	b.hold(&heldMove{Move: *m, span: span{from: at}})
-}
-
-func (b *Book) hold(m *heldMove) {
-	if b.machines.run == nil {
-		b.machines.run = &Run{heldBy: map[string][]*heldMove{}}
-	}
-	m.missed = deadline.Missed(&m.Move, m.from, b.events)
-	b.machines.run.hold(m)
 }
 
 // LostExtension reports whether a capital has asked for an extension, and the machines held that back until it was too late.

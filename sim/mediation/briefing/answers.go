@@ -108,10 +108,10 @@ func (a *account) silences() []string {
 	}
 	consenting := a.withFates(a.alone, &v, a.alone.BySilence(&v))
 	onVersion := terse.Only(v.Version > 1, fmt.Sprintf(" on version %d", v.Version))
-	return filled(terse.Only(none != nil, "No vote"+onVersion+" from "+a.amid(none...)+" has been recorded."),
-		terse.Only(inStage != nil, "No further vote from "+a.amid(inStage...)+" has been recorded in the stage "+text.Quoted(v.Stage)+"."),
+	return filled(terse.Only(len(none) > 0, "No vote"+onVersion+" from "+a.amid(none...)+" has been recorded."),
+		terse.Only(len(inStage) > 0, "No further vote from "+a.amid(inStage...)+" has been recorded in the stage "+text.Quoted(v.Stage)+"."),
 		terse.Only(consenting != "", "The silence of "+consenting+" counts as consent."),
-		terse.Only(unasked != nil, "The vote closed with no vote recorded from "+a.amid(unasked...)+"."))
+		terse.Only(len(unasked) > 0, "The vote closed with no vote recorded from "+a.amid(unasked...)+"."))
 }
 
 // withFates names parties of which a vote has no answer, each with what became of one that it gave:

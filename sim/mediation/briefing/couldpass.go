@@ -122,7 +122,7 @@ func (q *question) wouldPass(p *paper) {
 func (q *question) passes(d *feasible.Deal) {
 	name, supposed, unwilling := q.named(q.drafts[0]), q.supposed, countedOn(d, q.unwilling)
 	switch {
-	case unwilling != nil:
+	case len(unwilling) > 0:
 		q.headline(needsConsent, text.Unsure, text.UpperFirst(name)+" would not pass.")
 		q.say("With the consent of " + q.parties(unwilling) + ", it could.")
 		supposed = terse.Filter(supposed, func(id string) bool { return !slices.Contains(unwilling, id) })

@@ -254,7 +254,7 @@ func (t *Talks) hasSeveralPlans() bool {
 // requires says on what the entry into force of a plan depends, or returns "".
 func (a *account) requires() string {
 	conditions := terse.Each(a.paper.plan.Draft.Requires, a.w.Condition)
-	return terse.Only(conditions != nil, "Its terms require that "+text.Join(conditions, "and")+".")
+	return terse.Only(len(conditions) > 0, "Its terms require that "+text.Join(conditions, "and")+".")
 }
 
 // exits says who has left an agreement that goes on, or has given notice.

@@ -17,7 +17,7 @@ func (t *Talks) otherLimits(besideMatrix bool) []doc.Block {
 	table := &doc.Table{Head: []string{"Party", "Limit"}, Widths: []int{25, 75}}
 	for _, id := range t.alphabetical(terse.Each(t.assumed.Parties, func(p model.Party) string { return p.Capital })) {
 		rows := terse.Each(t.limitsOutsideMatrix(id), func(limit string) []doc.Text { return []doc.Text{doc.Wording(doc.Plain, limit)} })
-		if rows != nil {
+		if len(rows) > 0 {
 			table.Groups = append(table.Groups, doc.Group{Title: doc.In(doc.Plain, t.names(id)), Rows: rows})
 		}
 	}

@@ -138,7 +138,7 @@ func (t *Talks) scoreSheet(own *model.Party) *doc.Table {
 			points := policy.ScoreOf(scoresOf(t.s, t.reader, a.ID), feasible.With(nil, a.ID, &c.Low))
 			return []doc.Text{doc.In(doc.Plain, a.Describe(t.w, c)), doc.In(doc.Plain, points.String())}[:len(table.Head)-1]
 		})
-		if rows != nil {
+		if len(rows) > 0 {
 			table.Groups = append(table.Groups, doc.Group{Number: a.Number, Title: doc.In(doc.Plain, a.Heading), Rows: rows})
 		}
 	}

@@ -123,7 +123,7 @@ func (q *question) allOf(p *paper, conditions []string) string {
 	}[ending]
 	early := terse.Only(q.wasCalledBeforeSilence(p), "the vote were not called before its deadline")
 	conditions = filled(append([]string{first, early}, conditions...)...)
-	if conditions == nil {
+	if len(conditions) == 0 {
 		return "the parties voted according to their known limits, and in time"
 	}
 	return strings.Join(conditions, "; and ")

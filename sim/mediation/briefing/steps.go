@@ -89,7 +89,7 @@ func (a *account) steps() Table {
 		} else {
 			state.Note = words
 		}
-		if days := a.countedLate(d); days != nil && d.state.Every == 0 && (d.state.Moved != 0 || len(days) > 1 || d.state.Is == terms.StepDue || d.state.Is == terms.StepWaiting) {
+		if days := a.countedLate(d); len(days) > 0 && d.state.Every == 0 && (d.state.Moved != 0 || len(days) > 1 || d.state.Is == terms.StepDue || d.state.Is == terms.StepWaiting) {
 			state.Note = strings.Join(filled(state.Note, "counted as late on "+text.Join(days, "and")), "; ")
 		}
 		if d.state.Is == terms.StepWaiting && d.Requires != nil && standing.IsOver(a.view.Agreement) { // why it is not late after its date

@@ -156,7 +156,7 @@ func (q *question) forAll(p *feasible.Prospect) string {
 		return "There is a deal that no voting party refuses."
 	case p.AllAccept:
 		changes := terse.Each(p.ForAll.Changes, func(c feasible.Change) string { return text.Quoted(q.article(c.Term).Name() + ": " + q.to(c)) })
-		return "There is a deal that no voting party refuses: " + q.named(q.drafts[0]) + terse.Only(changes != nil,
+		return "There is a deal that no voting party refuses: " + q.named(q.drafts[0]) + terse.Only(len(changes) > 0,
 			" with "+some(changes, "and")) + "."
 	case !p.Exact, q.isTooNarrow():
 		return "Every deal tried is refused by some party."

@@ -78,7 +78,7 @@ func (t *Talks) forParty(roleRule string, caveat []doc.Block) []doc.Block {
 		}
 	}
 	for i, brief := range []string{t.s.Brief, own.Brief} {
-		if paragraphs := terse.Each(wording.Paragraphs(brief), func(p string) doc.Block { return doc.Say(doc.Prose, p) }); paragraphs != nil {
+		if paragraphs := terse.Each(wording.Paragraphs(brief), func(p string) doc.Block { return doc.Say(doc.Prose, p) }); len(paragraphs) > 0 {
 			page = append(append(page, heading([]string{"What everyone knows", t.w.Whose(t.reader) + " brief"}[i], "")), paragraphs...)
 		}
 	}

@@ -20,25 +20,6 @@ type Draft struct {
 	Unwritten bool // nobody wrote it, so no text is nearer to it than another
 }
 
-// DraftsOf returns the plans as the file has them, before any amendment.
-func DraftsOf(s *model.Scenario) (all []Draft) {
-	by := map[string]string{}
-	for _, step := range s.Script {
-		if m := step.Move; m != nil && m.Verb == terms.VerbPropose && !m.NoConsent && len(step.By) > 0 {
-			by[m.Plan] = step.By[0]
-		}
-	}
-	for _, p := range s.Plans {
-		all = append(all, Draft{Plan: p.ID, Procedure: p.Draft.Procedure, Text: p.Draft.Terms, By: by[p.ID], Working: p.Working})
-	}
-	return all
-}
-
-// Find answers for rival drafts together, of which nothing was said. A text can be made of any of them.
-func Find(s *model.Scenario, drafts ...Draft) *Prospect {
-	return NewFinder(s, nil, drafts...).Find(drafts...)
-}
-
 // Finder answers for several drafts of a scenario, one after the other.
 type Finder struct {
 	model  *problem
@@ -70,7 +51,7 @@ func (f *Finder) vote(d Draft) *Vote {
 	})
 }
 
-// Find is like the function [Find], for some of the finder's drafts.
+// Find answers for some of the finder's drafts together. A text can be made of any of them.
 func (f *Finder) Find(drafts ...Draft) *Prospect {
 	p := prospectOf(f.known, f.spacesOf(drafts))
 	if !p.CanPass {

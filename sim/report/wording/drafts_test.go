@@ -118,7 +118,7 @@ func printsOf(c *terms.Charter, d *terms.Draft) []string {
 	w.Take(&e)
 	view := terms.PlanView{ID: "truce", Version: 1, Outcome: terms.Open, Procedure: "p", Stage: "1", Terms: d.Terms}
 	_ = report.WritePlans(w, &plan, []terms.PlanView{view}, nil, o)
-	_ = report.RecordWriterOfCharter(&record, c, o)(&e)
+	_ = report.RecordWriterFrom(wording.WordsForCommands(c), &record, 0, o)(&e)
 	stored := node.LogEntry{Index: 1, Moves: []node.LogMove{{Capital: "a", Verb: terms.VerbPropose, Plan: "truce"}}}
 	log := report.LogView{Words: wording.WordsForCommands(c), Record: []terms.Entry{e}, Nodes: make([]report.LogNode, 1)}
 	log.Nodes[0].Entries = []node.LogEntry{stored}

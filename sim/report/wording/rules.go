@@ -288,10 +288,7 @@ func (w Words) Do(capitals []string, one, many string) string {
 
 // Counted writes a number, followed by the words that fit it.
 func Counted(n int, one, many string) string {
-	if n != 1 {
-		one = many
-	}
-	return fmt.Sprintf("%d %s", n, one)
+	return fmt.Sprintf("%d %s", n, terse.Plural(n, one, many))
 }
 
 // Points writes a score with separators: "1,200 points".

@@ -169,7 +169,7 @@ func (c *conference) write(log []signed) []byte {
 	info := record.BackupInfo{Format: "parley-backup", Version: 3, Conference: "three", Capital: "kyiv", Index: indexOf(len(log) - 1), RaftTerm: 1}
 	var entries []raft.Log
 	for i := range log {
-		state.ApplyAll(&log[i].Submission)
+		state.ApplySigned(&log[i].Submission, nil)
 		b, err := log[i].Encode()
 		if err != nil {
 			c.t.Fatal(err)

@@ -274,7 +274,7 @@ func (k *talks) checkRecord() {
 		k.t.Fatal(err)
 	}
 	var row strings.Builder
-	then, write := terms.New(terms.Options{}), report.RecordWriter(s.Words(charter), &row, report.Options{Width: 200})
+	then, write := terms.New(terms.Options{}), report.RecordWriterFrom(s.Words(charter), &row, 0, report.Options{Width: 200})
 	for _, e := range k.record {
 		row.Reset()
 		then.Apply(&e.Move)

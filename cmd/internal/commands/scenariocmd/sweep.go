@@ -19,7 +19,6 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/packaging/build"
 	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 )
 
@@ -152,25 +151,8 @@ func onRaft(e *console.Env, w *sweep.Sweep) sweep.Player {
 			e.PrintErr("parley: run %d could not finish: %v", run, r.Err)
 			return w.Unfinished(run), nil
 		}
-		return resultOf(w, run, r.Report), nil
+		return w.ResultOf(run, r.Report), nil
 	}
-}
-
-// resultOf uses the timeline of a report only for the comparison with the run without faults. All else comes from
-// the brief report, because a whole report can give other blockers than those that stored results have.
-func resultOf(w *sweep.Sweep, run int, r *sim.Report) *sweep.Result {
-	brief := *r
-	brief.Timeline, brief.Record = nil, nil
-	result := w.ResultOf(run, &brief)
-	if r.Timeline == nil {
-		return result
-	}
-	for id, compared := range w.ResultOf(run, r).Plans {
-		if p := result.Plans[id]; p != nil {
-			p.WithoutFaults, p.Change = compared.WithoutFaults, compared.Change
-		}
-	}
-	return result
 }
 
 // mergeSweep prints one summary of several files that parley sweep --out has written. Each file has

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -112,23 +111,6 @@ func (g *Summary) whyUnsolved() string {
 		return g.Results[0].Feedback + " (the replay link is too long to show; see the CSV)"
 	}
 	return g.Results[0].Feedback + " at #stage=" + g.Address
-}
-
-// puzzleFilesIn returns the files of puzzles in the folder of an exercise, where a program can have other JSON.
-// One that cannot be read is known by the name that the page gave it.
-func puzzleFilesIn(dir string, list []os.DirEntry) (found []string) {
-	for _, e := range list {
-		name, file := originalName(e.Name()), filepath.Join(dir, e.Name())
-		if filepath.Ext(name) != ".json" || name == StateFile || isLitter(name) {
-			continue
-		}
-		works, _ := OpenAll(file)
-		hasPuzzle := slices.ContainsFunc(works, func(f *Folder) bool { return isPuzzle(f.Lesson.Number) })
-		if hasPuzzle || strings.HasSuffix(name, "puzzles.json") {
-			found = append(found, file)
-		}
-	}
-	return found
 }
 
 // joinPuzzles puts a student's puzzles into the row of her folder: Ana Li's file in class/ana, or Ana's beside it.

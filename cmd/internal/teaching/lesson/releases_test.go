@@ -27,7 +27,7 @@ func TestSolvedWithReleases(t *testing.T) {
 		if err := txtar.Write(archive, home); err != nil {
 			t.Fatal(err)
 		}
-		dirs := lesson.FindWork([]string{home})
+		dirs, _ := filepath.Glob(filepath.Join(home, "*"))
 		if len(dirs) != want {
 			t.Errorf("release %s has %d solved exercises, want %d", release, len(dirs), want)
 		}

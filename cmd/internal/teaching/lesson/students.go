@@ -4,70 +4,15 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
-
-	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 // handedIn has the extensions of the files that students hand in. The workbench saves work in .json
 // files. The others are handed in by mistake, such as a scenario, and [OpenAll] returns an error.
 var handedIn = []string{".json", ".yaml", ".yml", ".html", ".zip"}
 
-// FindWork returns the paths of what students have handed in: folders of exercises, and files (see
-// handedIn). If a path is any other folder, FindWork replaces it by the paths of the work in this
-// folder: exercises at any depth, and files up to two levels down. A path without any work stays in the list.
-//
-// Deprecated: Use [Marking.GradeAll], which also finds the work in zips and downloads.
-func FindWork(paths []string) (all []string) {
-	for _, path := range paths {
-		found := workBelow(path, 2)
-		if len(found) == 0 {
-			found = []string{path} // OpenAll says what is wrong with it
-		}
-		all = append(all, found...)
-	}
-	return all
-}
-
-// workBelow returns the paths of exercises' folders at any depth, and of files that students hand in,
-// down to the given number of levels.
-func workBelow(path string, levels int) (found []string) {
-	list, err := os.ReadDir(path)
-	if hasProgress(path) {
-		return slices.Concat([]string{path}, puzzleFilesIn(path, list), exercisesIn(path))
-	}
-	if err != nil && slices.Contains(handedIn, strings.ToLower(filepath.Ext(path))) {
-		return []string{path}
-	}
-	if levels == 0 {
-		found = exercisesIn(path)
-		if found == nil && hasAnswers(path) { // it has lost its StateFile, and the report must say so
-			return []string{path}
-		}
-		return found
-	}
-	if IsOwn(path) {
-		return nil
-	}
-	for _, e := range list {
-		switch below := filepath.Join(path, e.Name()); {
-		case !isLitter(e.Name()):
-			found = append(found, workBelow(below, levels-1)...)
-		case levels == 1 && e.IsDir(): // a hidden folder is no student's, but a student can work in one
-			found = append(found, exercisesAt(below, e)...)
-		}
-	}
-	return found
-}
-
 func hasProgress(dir string) bool {
 	_, err := os.Stat(filepath.Join(dir, StateFile))
-	return err == nil
-}
-
-func hasAnswers(dir string) bool {
-	_, err := os.Stat(filepath.Join(dir, exercises.AnswersFile))
 	return err == nil
 }
 

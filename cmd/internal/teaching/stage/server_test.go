@@ -16,7 +16,7 @@ import (
 // Package live imports package stage, so only this external test can start its server.
 func init() {
 	stage.Serve = func(t *testing.T) func([]byte) (*stage.Answer, error) {
-		server, err := live.Stage(t.Context(), func(io.Writer) error { return nil })
+		server, err := live.StageWithProgress(t.Context(), func(io.Writer) error { return nil }, "")
 		if err != nil {
 			t.Fatal(err)
 		}

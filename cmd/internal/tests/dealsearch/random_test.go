@@ -284,7 +284,8 @@ func TestAgainstPlayingEveryText(t *testing.T) {
 	for seed := range seeds(60, 500) {
 		src := grown.Random(seed)
 		s := parse(t, src)
-		b, p := newTruth(t, s), feasible.Find(s, feasible.DraftsOf(s)...)
+		drafts := draftsOf(s)
+		b, p := newTruth(t, s), feasible.NewFinder(s, nil, drafts...).Find(drafts...)
 		fail := func(format string, args ...any) {
 			t.Helper()
 			t.Fatalf("seed %d: %s\n%s", seed, fmt.Sprintf(format, args...), src)
@@ -443,4 +444,18 @@ func checkOpen(b *truth, p *feasible.Prospect, fail func(string, ...any)) {
 			}
 		}
 	}
+}
+
+// draftsOf returns the plans as the file has them, before any amendment.
+func draftsOf(s *model.Scenario) (all []feasible.Draft) {
+	by := map[string]string{}
+	for _, step := range s.Script {
+		if m := step.Move; m != nil && m.Verb == terms.VerbPropose && !m.NoConsent && len(step.By) > 0 {
+			by[m.Plan] = step.By[0]
+		}
+	}
+	for _, p := range s.Plans {
+		all = append(all, feasible.Draft{Plan: p.ID, Procedure: p.Draft.Procedure, Text: p.Draft.Terms, By: by[p.ID], Working: p.Working})
+	}
+	return all
 }

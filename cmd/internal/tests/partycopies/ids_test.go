@@ -106,7 +106,7 @@ func deliveries(t *testing.T, run, version *report.Run) (all []delivery) {
 	reader := report.Reader(version)
 	for _, o := range []editor.ExportOptions{{Format: "md"}, {Format: "html", Simulated: true}, {Format: "csv"}} {
 		o.Reader = reader
-		x, err := editor.ExportScenario(t.Context(), run.Scenario, o)
+		x, err := editor.ExportWithout(t.Context(), run.Scenario, o)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -126,7 +126,7 @@ func deliveries(t *testing.T, run, version *report.Run) (all []delivery) {
 		t.Fatal(err)
 	}
 	wantAll(t, forScripts.String(), `"qztruce" && "qzisle"`)
-	note := report.SenderNote(version)
+	note := report.OutgoingOf(version).String()
 	return append(all, delivery{"run", prose.String(), note}, delivery{"view", view.String(), note},
 		delivery{"--quiet or --json", forScripts.String(), note + "\n" + report.SenderIDs(version)})
 }

@@ -77,7 +77,7 @@ func TestWhatASheetGivesAway(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s, notes := rounds(t, strings.Split(c.sheets, next)...)
-			x, err := editor.ExportScenario(t.Context(), s, editor.ExportOptions{Format: "md", Reader: c.reader})
+			x, err := editor.ExportWithout(t.Context(), s, editor.ExportOptions{Format: "md", Reader: c.reader})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -90,7 +90,7 @@ func TestWhatASheetGivesAway(t *testing.T) {
 	if err != nil || len(report.OwnPosition(version)) != 1 {
 		t.Fatalf("the version of a run has more than South's own cell (%v)", err)
 	}
-	wantAll(t, report.SenderNote(version), "“Monitors” is left out && They are on “Aid”.")
+	wantAll(t, report.OutgoingOf(version).String(), "“Monitors” is left out && They are on “Aid”.")
 }
 
 func TestRowsThatGoOut(t *testing.T) {
@@ -98,7 +98,7 @@ func TestRowsThatGoOut(t *testing.T) {
 	s, _ := rounds(t, "Issue,North (by North),South\n1. Aid,Now,Later\n2. Mood,Will fold,Split (red line)\nTax,,Cut\nZone,,\n")
 	for _, format := range []string{"md", "csv"} {
 		o := editor.ExportOptions{Format: format, Reader: "south"}
-		all, err := editor.ExportScenario(t.Context(), s, o)
+		all, err := editor.ExportWithout(t.Context(), s, o)
 		if err != nil || !slices.Contains(all.Rows, "2. Mood") || slices.Contains(all.Rows, "Tax") != strings.Contains(all.Content, "Tax") {
 			t.Fatalf("got %+v (%v)", all, err)
 		}
@@ -138,7 +138,7 @@ script:
 	if err != nil {
 		t.Fatal(err)
 	}
-	x, err := editor.ExportScenario(t.Context(), s, editor.ExportOptions{Format: "md", Reader: "south"})
+	x, err := editor.ExportWithout(t.Context(), s, editor.ExportOptions{Format: "md", Reader: "south"})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -121,7 +121,7 @@ func withCell(rows [][]string, row int, name string, isNewColumn bool, heading s
 func exportFor(t *testing.T, sheet string, o editor.ExportOptions) *editor.Exported {
 	t.Helper()
 	o.Format = "md"
-	x, err := editor.ExportScenario(t.Context(), importSheet(t, sheet), o)
+	x, err := editor.ExportWithout(t.Context(), importSheet(t, sheet), o)
 	if err != nil {
 		t.Fatalf("%v\n%s", err, sheet)
 	}

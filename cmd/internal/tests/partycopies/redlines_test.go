@@ -52,7 +52,7 @@ func everyOutput(t *testing.T, s *model.Scenario, reader string) (all map[string
 	all = map[string]string{}
 	for _, o := range []editor.ExportOptions{{Format: "html"}, {Format: "csv"}, {Format: "md", Simulated: true}, {Format: "md"}} {
 		o.Reader = reader
-		x, err := editor.ExportScenario(t.Context(), s, o)
+		x, err := editor.ExportWithout(t.Context(), s, o)
 		if err != nil && o.Simulated && strings.Contains(err.Error(), "cannot be left out") {
 			continue
 		} else if err != nil {
@@ -210,7 +210,7 @@ script:
 			if err != nil {
 				t.Fatal(err)
 			}
-			wantAll(t, report.SenderNote(version), c.told)
+			wantAll(t, report.OutgoingOf(version).String(), c.told)
 		})
 	}
 }

@@ -65,7 +65,7 @@ func TestEveryRemarkIsWithheldOrListed(t *testing.T) {
 			wantAll(t, note, "Isle: would refuse && !zzqunused")
 			for _, o := range []editor.ExportOptions{{Format: "md"}, {Format: "md", Simulated: true}} {
 				o.Reader = "north"
-				x, err := editor.ExportScenario(t.Context(), s, o)
+				x, err := editor.ExportWithout(t.Context(), s, o)
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -62,7 +62,7 @@ func importSheet(t *testing.T, sheet string) *model.Scenario {
 func versions(t *testing.T, s *model.Scenario) (exported, played, answers string) {
 	t.Helper()
 	for _, format := range []string{"md", "csv"} {
-		x, err := editor.ExportScenario(t.Context(), s, editor.ExportOptions{Format: format, Reader: "north"})
+		x, err := editor.ExportWithout(t.Context(), s, editor.ExportOptions{Format: format, Reader: "north"})
 		if err == nil {
 			exported += x.Content
 		} else if format == "md" {
@@ -137,7 +137,7 @@ func TestAPartySeesItsOwnColumn(t *testing.T) {
 		}
 	}
 	for reader, warned := range map[string]bool{"north": true, model.Everyone: false} {
-		x, err := editor.ExportScenario(t.Context(), s, editor.ExportOptions{Format: "md", Reader: reader})
+		x, err := editor.ExportWithout(t.Context(), s, editor.ExportOptions{Format: "md", Reader: reader})
 		if err != nil || slices.ContainsFunc(x.Notes, func(note string) bool { return strings.Contains(note, "your own notes") }) != warned {
 			t.Errorf("%s: got the notes %q (%v), want a warning: %t", reader, x.Notes, err, warned)
 		}

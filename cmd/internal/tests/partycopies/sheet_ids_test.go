@@ -34,7 +34,7 @@ func TestTheSenderLearnsOfEachIDInASheet(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		x, err := editor.ExportScenario(t.Context(), s, editor.ExportOptions{Format: "csv", Reader: "south"})
+		x, err := editor.ExportWithout(t.Context(), s, editor.ExportOptions{Format: "csv", Reader: "south"})
 		if err != nil {
 			t.Fatal(err)
 		}

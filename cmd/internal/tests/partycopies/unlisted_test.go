@@ -90,7 +90,7 @@ func noteOfRun(t *testing.T, s *model.Scenario) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return report.SenderNote(version)
+	return report.OutgoingOf(version).String()
 }
 
 // sent returns each output for North, and what its sender is told.
@@ -109,7 +109,7 @@ func sent(t *testing.T, input string, parts map[string]string) (outputs, lists m
 	note := noteOfRun(t, s)
 	lists = map[string]string{"run": note, "json": note, "view": note}
 	for _, format := range []string{"md", "csv"} {
-		x, err := editor.ExportScenario(t.Context(), s, editor.ExportOptions{Format: format, Reader: "north"})
+		x, err := editor.ExportWithout(t.Context(), s, editor.ExportOptions{Format: format, Reader: "north"})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -174,7 +174,7 @@ script: [{at: 0h, propose: truce, by: south}]
 `)
 	_, err := (&report.Run{Scenario: s}).For(model.Everyone)
 	wantAll(t, fmt.Sprint(err), "“Side payment” cannot be left out")
-	_, err = editor.ExportScenario(t.Context(), s, editor.ExportOptions{Format: "md", Reader: "north"})
+	_, err = editor.ExportWithout(t.Context(), s, editor.ExportOptions{Format: "md", Reader: "north"})
 	wantAll(t, fmt.Sprint(err), "“Side payment” cannot be left out")
 }
 

@@ -127,7 +127,7 @@ func wantNoSecret(t *testing.T, src string, tabledWord string, parties ...string
 	for _, party := range parties {
 		outputs := []string{everythingFor(t, run, party)}
 		for _, format := range []string{"md", "html", "csv"} {
-			x, err := editor.ExportScenario(t.Context(), reporttest.Parse(t, src), editor.ExportOptions{Format: format, Reader: party})
+			x, err := editor.ExportWithout(t.Context(), reporttest.Parse(t, src), editor.ExportOptions{Format: format, Reader: party})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -254,7 +254,7 @@ procedure: {rule: unanimous, window: 5d}
 plans: {truce: {title: Fallback plan, terms: {zone: wide}}}
 script: [{at: day 1, propose: truce, by: north}]
 `
-	x, err := editor.ExportScenario(t.Context(), reporttest.Parse(t, file), editor.ExportOptions{Format: "csv", Reader: "south"})
+	x, err := editor.ExportWithout(t.Context(), reporttest.Parse(t, file), editor.ExportOptions{Format: "csv", Reader: "south"})
 	if err != nil {
 		t.Fatal(err)
 	}

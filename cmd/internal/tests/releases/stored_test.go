@@ -2,6 +2,7 @@ package releases
 
 import (
 	"encoding/json"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -29,7 +30,14 @@ func testStoredData(t *testing.T, release, present version) {
 	})
 	kind("sweep", func(t *testing.T, old, now user) {
 		summary := old.do("sweep talks.yaml --runs 10 --workers 1 --vary force=un,coalition --vary crashes=0.5/d --out sweep.jsonl --json")
-		same(t, summary, now.do("sweep merge sweep.jsonl --json"))
+		stored, err := os.ReadFile(filepath.Join(old.folder, "sweep.jsonl"))
+		check(t, err)
+		free := []string{"permutations"}
+		if !strings.Contains(string(stored), `"faults_apart"`) { // up to 0.5.0, which computed these by other methods
+			free = append(free, "depends_on", "technical_depends_on", "resolution",
+				"least", "p10", "p25", "median", "p75", "p90", "most", "histogram")
+		}
+		same(t, summary, now.do("sweep merge sweep.jsonl --json"), free...)
 	})
 	kind("lesson progress", func(t *testing.T, old, now user) {
 		old.do("lesson start 9 lesson")

@@ -114,7 +114,7 @@ type question struct {
 	Typed  bool     `json:"typed"`  // for "tries": the values are typed into the file, so no working text is made
 	Plans  []string `json:"plans"`  // for "compare": the ids of two plans
 	Lines  []string `json:"lines"`  // for "values": what somebody has typed as the values of a term
-	Format string   `json:"format"` // for "export": see [Export]
+	Format string   `json:"format"` // for "export": see [ExportOptions]
 	For    string   `json:"for"`    // likewise
 	Stop   bool     `json:"stop"`   // for "bargain": the capitals no longer do
 	Bytes  []byte   `json:"bytes"`  // for "open": a file, or pasted cells; for "encode": the file as it was opened

@@ -28,7 +28,7 @@ type Exported struct {
 	Texts   []string `json:"texts,omitempty"` // for a party: the title and the other free text that can go out
 }
 
-// ExportOptions say what [ExportScenario] writes.
+// ExportOptions say what [ExportWithout] writes.
 type ExportOptions struct {
 	Format string // "html", "md" or "docx" for the briefing; "csv" or "xlsx" for the spreadsheet
 
@@ -39,13 +39,6 @@ type ExportOptions struct {
 
 	Simulated bool            // a party's briefing also holds the computed answers of the others
 	Since     *model.Scenario // the mediator's briefing begins with what moved since this scenario
-}
-
-// Export is [ExportScenario] for the text of a file.
-//
-// Deprecated: Use ExportScenario, which has all options.
-func Export(ctx context.Context, source, format, reader string) (*Exported, error) {
-	return exportText(ctx, source, ExportOptions{Format: format, Reader: reader})
 }
 
 // export answers the question "export".
@@ -69,13 +62,8 @@ func exportText(ctx context.Context, source string, o ExportOptions, without ...
 	return ExportWithout(ctx, s, o, without...)
 }
 
-// ExportScenario plays a scenario without machines, and writes its briefing or its spreadsheet. It
-// runs no programs.
-func ExportScenario(ctx context.Context, s *model.Scenario, o ExportOptions) (*Exported, error) {
-	return ExportWithout(ctx, s, o)
-}
-
-// ExportWithout is like [ExportScenario], and leaves some rows out of a party's version. [Exported] has their titles.
+// ExportWithout plays a scenario without machines, and writes its briefing or its spreadsheet. It runs no programs.
+// It leaves some rows out of a party's version. [Exported] has their titles.
 func ExportWithout(ctx context.Context, s *model.Scenario, o ExportOptions, rows ...string) (*Exported, error) {
 	if len(rows) > 0 && o.Reader == "" {
 		return nil, errors.New("cannot omit rows from the mediator's copy; select a party to export for")

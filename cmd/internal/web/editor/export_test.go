@@ -17,7 +17,7 @@ import (
 
 func export(t *testing.T, text, format, reader string) *editor.Exported {
 	t.Helper()
-	x, err := editor.Export(t.Context(), text, format, reader)
+	x, err := exportOf(t, text, format, reader)
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}
@@ -58,11 +58,7 @@ func TestExportsKeepText(t *testing.T) {
 
 func reimport(t *testing.T, sheet, into string) string {
 	t.Helper()
-	cells, _, err := editor.Cells([]byte(sheet))
-	if err != nil {
-		t.Fatal(err)
-	}
-	x, err := editor.Import(cells, "sheet", into)
+	x, err := editor.ImportFile(t.Context(), "sheet.csv", []byte(sheet), editor.ImportOptions{Name: "sheet", Into: into})
 	if err != nil {
 		t.Fatalf("%v\n%s", err, sheet)
 	}
@@ -74,7 +70,7 @@ func reimport(t *testing.T, sheet, into string) string {
 func TestSheetReturns(t *testing.T) {
 	for _, id := range scenarios.All() {
 		text := library(t, id)
-		x, err := editor.Export(t.Context(), text, "csv", "")
+		x, err := exportOf(t, text, "csv", "")
 		if err != nil {
 			continue // it has no terms
 		}

@@ -29,11 +29,6 @@ type handle struct {
 
 	Reaction *reaction `json:"reaction,omitempty"` // nil unless it waits for a condition
 
-	// Deprecated: Nodes has these: who makes a move, the one node of a fault, and the other end of its link.
-	By    []string `json:"by"`
-	Node  string   `json:"node,omitempty"`
-	Other string   `json:"other,omitempty"`
-
 	Ender     int   `json:"ender"` // see [faultfile.Ending]
 	LatestEnd int64 `json:"latestEnd,omitempty"`
 
@@ -119,14 +114,6 @@ func handleOf(steps faultfile.Steps, i int) handle {
 		h.ForWord = faultfile.Duration(end.At - step.At.Min)
 	}
 	h.IsUntil = step.Until != nil && scenarios.NotationOf(h.ForWord) >= model.AsDay
-	switch {
-	case step.Move != nil:
-		h.By = h.Nodes
-	case len(h.Nodes) == 2 && len(step.Fault.Links) == 2:
-		h.Node, h.Other = h.Nodes[0], h.Nodes[1]
-	case len(step.Fault.Capitals) == 1:
-		h.Node = h.Nodes[0]
-	}
 	if m := step.Move; m != nil {
 		h.Plan, h.Set = m.Plan, map[string]string{}
 		h.Dropped, h.Citing = m.Drop, m.Citing

@@ -54,30 +54,6 @@ func (o ImportOptions) forSheet(into *positions.Sheet) positions.Options {
 	return positions.Options{Roles: o.Roles, Layout: positions.Layout(o.Layout), Command: strings.Join(words, " "), Into: into}
 }
 
-// Cells divides a file with commas, semicolons or tabs into rows of cells. note says if the
-// encoding had to be guessed.
-//
-// Deprecated: Give the file to [ImportFile].
-func Cells(src []byte) (rows [][]string, note string, err error) {
-	f, err := textfile.Decode(src)
-	if err != nil {
-		return nil, "", err
-	}
-	t, _ := positions.Split(f.Text)
-	return t.Rows(), f.Note, nil
-}
-
-// Import is like [ImportFile], for cells that are all texts.
-//
-// Deprecated: Use ImportFile, which also reads workbooks.
-func Import(cells [][]string, name, into string) (*Imported, error) {
-	g, err := grid.Of(cells)
-	if err != nil {
-		return nil, err
-	}
-	return importGrid(context.Background(), g, ImportOptions{Name: name, Into: into}).result()
-}
-
 // ImportFile reads a spreadsheet of positions: a workbook, or a text with commas, semicolons or tabs.
 // file is its name. An error has a line for each wrong cell, with its cure.
 func ImportFile(ctx context.Context, file string, src []byte, o ImportOptions) (*Imported, error) {

@@ -308,10 +308,10 @@ func TestSamePositionsInEveryLayout(t *testing.T) {
 
 // checkExports lets a sorted and filtered export return, and looks for assumed words in a party's version.
 func (p *positionSet) checkExports(t *testing.T, seed uint64, scenario string) {
-	rows, _, _ := editor.Cells([]byte(export(t, scenario, "csv", "").Content))
+	rows := cellsOf(export(t, scenario, "csv", "").Content)
 	body := rows[1:]
 	p.Shuffle(len(body), func(i, j int) { body[i], body[j] = body[j], body[i] })
-	whole, err := editor.Import(rows, "s", "")
+	whole, err := importCells(t, rows, "")
 	if err != nil {
 		t.Fatalf("seed %d: %v\n%q", seed, err, rows)
 	}
@@ -319,7 +319,7 @@ func (p *positionSet) checkExports(t *testing.T, seed uint64, scenario string) {
 		t.Fatalf("seed %d: the export has other facts: %q", seed, rows)
 	}
 	for _, part := range [][][]string{rows, rows[:2+p.IntN(len(body))]} {
-		if x, err := editor.Import(part, "s", scenario); err != nil || x.Text != scenario {
+		if x, err := importCells(t, part, scenario); err != nil || x.Text != scenario {
 			t.Fatalf("seed %d: the export changes its scenario: %v %+v\n%q", seed, err, x, part)
 		}
 	}

@@ -412,18 +412,18 @@ func TestShuffledCells(t *testing.T) {
 	sheets := depth.Cases(uint64(*shuffled))
 	for seed := range sheets {
 		r := rand.New(rand.NewPCG(seed, 44))
-		rows, _, _ := editor.Cells([]byte(secondSheet))
+		rows := cellsOf(secondSheet)
 		rows = slices.DeleteFunc(rows, func([]string) bool { return r.IntN(14) == 0 })
 		for range 1 + r.IntN(4) {
 			rows[r.IntN(len(rows))][r.IntN(7)] = pick(r, words...)
 		}
 		for _, into := range []string{"", secondRound} {
-			x, err := editor.Import(rows, "s", into)
+			x, err := importCells(t, rows, into)
 			if err != nil && regexp.MustCompile(`Cannot create a scenario|would cause an error|how it is formatted`).MatchString(err.Error()) &&
 				!strings.Contains(err.Error(), "must be one of") { // an article got another kind, and the sheet lacks a draft that has it
 				t.Errorf("seed %d: %v\n%q", seed, err, rows)
 			} else if err == nil && into != "" && x.Text != into && strings.Contains(x.Text, "2.5") { // without that number, the zone needs no finer step
-				if y, err := editor.Import(rows, "s", x.Text); err != nil {
+				if y, err := importCells(t, rows, x.Text); err != nil {
 					t.Errorf("seed %d: the second time: %v\n%q", seed, err, rows)
 				} else if y.Text != x.Text {
 					t.Errorf("seed %d: the second time, it changes %q to %q\n%q", seed, linesOnlyIn(x.Text, y.Text), linesOnlyIn(y.Text, x.Text), rows)

@@ -1,6 +1,8 @@
 package editor_test
 
 import (
+	"bytes"
+	"encoding/csv"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -11,6 +13,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/web/editor"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim/mediation/positions"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
@@ -102,7 +105,7 @@ func TestTablesInTheSecondRound(t *testing.T) {
 
 // TestPressKeepsAnAssumedPosition tries a value in a copy, since the party would else consent to it.
 func TestPressKeepsAnAssumedPosition(t *testing.T) {
-	x, err := editor.Import([][]string{{"Issue", "North", "South"}, {"Zone", "Wide", "Narrow"}}, "s", "")
+	x, err := importCells(t, [][]string{{"Issue", "North", "South"}, {"Zone", "Wide", "Narrow"}}, "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -124,15 +127,15 @@ func TestSortedAndFilteredExports(t *testing.T) {
 		}
 	}
 	for seed, text := range texts {
-		exported, err := editor.Export(t.Context(), text, "csv", "")
+		exported, err := exportOf(t, text, "csv", "")
 		if err != nil {
 			continue // it has no values
 		}
-		rows, _, _ := editor.Cells([]byte(exported.Content))
+		rows := cellsOf(exported.Content)
 		r, body := rand.New(rand.NewPCG(uint64(seed), 56)), rows[1:]
 		for n := len(body); n > 1; n -= 1 + len(body)/8 {
 			r.Shuffle(len(body), func(i, j int) { body[i], body[j] = body[j], body[i] })
-			if x, err := editor.Import(rows[:1+n], "s", text); err != nil {
+			if x, err := importCells(t, rows[:1+n], text); err != nil {
 				t.Errorf("%v\n%q", err, rows[:1+n])
 			} else if x.Text != text {
 				t.Errorf("it changes %q to %q\n%q", linesOnlyIn(text, x.Text), linesOnlyIn(x.Text, text), rows[:1+n])
@@ -163,7 +166,7 @@ func TestShuffledTables(t *testing.T) {
 	for seed := range sheets {
 		r := rand.New(rand.NewPCG(seed, 56))
 		src := strings.NewReplacer("Zone", "1. Monitors", "Aid", "5. Amnesty").Replace(pick(r, tables...))
-		rows, _, _ := editor.Cells([]byte(src))
+		rows := cellsOf(src)
 		rows = slices.DeleteFunc(rows, func(row []string) bool { return row == nil })
 		rows = rows[:len(rows)-r.IntN(8)/7]
 		for range 1 + r.IntN(5) {
@@ -179,4 +182,25 @@ func FuzzLayouts(f *testing.F) {
 		f.Add(c, uint8(i))
 	}
 	f.Fuzz(readInLayout)
+}
+
+func exportOf(t testing.TB, text, format, reader string) (*editor.Exported, error) {
+	s, err := scenarios.Parse("-", []byte(text))
+	if err != nil {
+		return nil, err
+	}
+	return editor.ExportWithout(t.Context(), s, editor.ExportOptions{Format: format, Reader: reader})
+}
+
+func cellsOf(sheet string) [][]string {
+	table, _ := positions.Split(strings.TrimPrefix(sheet, "\ufeff"))
+	return table.Rows()
+}
+
+func importCells(t testing.TB, rows [][]string, into string) (*editor.Imported, error) {
+	var sheet bytes.Buffer
+	if err := csv.NewWriter(&sheet).WriteAll(rows); err != nil {
+		t.Fatal(err)
+	}
+	return editor.ImportFile(t.Context(), "s.csv", sheet.Bytes(), editor.ImportOptions{Name: "s", Into: into})
 }

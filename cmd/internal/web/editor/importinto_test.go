@@ -94,7 +94,7 @@ func TestOwnSheetsReturn(t *testing.T) {
 			if i > 5 || i > 1 && testing.Short() {
 				break
 			}
-			if x, err := editor.Export(t.Context(), text, "csv", c.ID); err == nil {
+			if x, err := exportOf(t, text, "csv", c.ID); err == nil {
 				if y, err := editor.ImportFile(t.Context(), "s.csv", []byte(x.Content), editor.ImportOptions{Into: text}); err != nil {
 					t.Errorf("%s, %s: %v", id, c.ID, err)
 				} else if y.Text != text {

@@ -1,4 +1,4 @@
-// Package live serves pages to browsers. [Serve] serves the page of a running conference: a
+// Package live serves pages to browsers. [ServeTyped] serves the page of a running conference: a
 // negotiation in which each capital runs a machine of its own. [Edit] serves the page in which a
 // scenario file is edited, and [Local] serves other pages. Only browsers on this machine can open
 // these pages, and only at a secret address, which the process prints.
@@ -58,18 +58,8 @@ type Server struct {
 	page    *page.Live         // nil unless it is from ServeTyped
 }
 
-// Serve starts a server for the page of a running conference. It returns when the page has the
-// moves so far, perhaps without the latest ones.
-func Serve(ctx context.Context, c *host.Client, charter *terms.Charter) (*Server, error) {
-	return ServeOn(ctx, 0, c, charter)
-}
-
-// ServeOn is like [Serve], on a port of this machine. Port 0 means any free one.
-func ServeOn(ctx context.Context, port int, c *host.Client, charter *terms.Charter) (*Server, error) {
-	return ServeTyped(ctx, port, c, charter, page.Typed{})
-}
-
-// ServeTyped is like [ServeOn] for a local cluster, whose page also shows what the commands have noted.
+// ServeTyped starts a server for the page of a running conference. Port 0 means any free one. The page of a local
+// cluster also shows what the commands have noted. It returns when the page has the moves so far, perhaps without the latest ones.
 func ServeTyped(ctx context.Context, port int, c *host.Client, charter *terms.Charter, typed page.Typed) (*Server, error) {
 	live := page.NewLive(charter)
 	p, err := startAt(ctx, loopback(port), secretPath(), func(ctx context.Context, work *sync.WaitGroup) (http.Handler, error) {

@@ -15,13 +15,8 @@ import (
 // maxPress is the size in bytes of the largest click that is read. It comes with its address.
 const maxPress = 64 << 10
 
-// Stage starts a server for the stage: Raft nodes that a lecturer moves one click at a time. The
-// parameter "page" writes the page. Each page that is open has nodes of its own.
-func Stage(ctx context.Context, page func(io.Writer) error) (*Server, error) {
-	return StageWithProgress(ctx, page, "")
-}
-
-// StageWithProgress is like [Stage], and keeps the progress in the puzzles in a file, which need not exist yet.
+// StageWithProgress starts a server for the stage: Raft nodes that a lecturer moves one click at a time. Each open page
+// has nodes of its own. It keeps the progress in the puzzles in a file, which need not exist yet, unless its name is empty.
 func StageWithProgress(ctx context.Context, page func(io.Writer) error, file string) (*Server, error) {
 	return start(ctx, func(ctx context.Context, work *sync.WaitGroup) (http.Handler, error) {
 		house := &stage.House{}

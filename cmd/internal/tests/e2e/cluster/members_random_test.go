@@ -20,6 +20,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/commands/scenariocmd"
 	"github.com/parley-sim/parley/cmd/internal/tests/e2e/harness"
 	"github.com/parley-sim/parley/cmd/internal/web/live"
+	"github.com/parley-sim/parley/cmd/internal/web/page"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
@@ -170,7 +171,7 @@ func TestCommandsAndTheLivePageCountTheSameMembers(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer client.Close()
-			page, err := live.Serve(t.Context(), client, conference.Charter)
+			page, err := live.ServeTyped(t.Context(), 0, client, conference.Charter, page.Typed{})
 			if err != nil {
 				t.Fatal(err)
 			}

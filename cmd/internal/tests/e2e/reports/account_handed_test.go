@@ -49,7 +49,7 @@ func checkBriefing(t *testing.T, text string, s *model.Scenario) {
 	t.Helper()
 	made := playTalks(t, somePolicy.ReplaceAllString(text, "{}"), sim.Direct)
 	v, want := &made.Plans[0], recordedAnswers(made)
-	briefing, err := editor.ExportScenario(t.Context(), s, editor.ExportOptions{Format: "md"})
+	briefing, err := editor.ExportWithout(t.Context(), s, editor.ExportOptions{Format: "md"})
 	if err != nil {
 		t.Fatal(err)
 	}

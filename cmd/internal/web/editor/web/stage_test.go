@@ -34,7 +34,7 @@ const lecturer = `(() => {
 // openStage opens the stage as `parley stage` does.
 func openStage(t *testing.T, width, height int64) *browser.Tab {
 	t.Helper()
-	server, err := live.Stage(t.Context(), web.WriteStage)
+	server, err := live.StageWithProgress(t.Context(), web.WriteStage, "")
 	if err != nil {
 		t.Fatal(err)
 	}
