@@ -197,7 +197,13 @@ func (c *capital) restartOn(content storage.Stores) {
 
 // heal ends all faults.
 func (w *world) heal() {
-	w.net.HealAll()
+	for _, from := range w.capitals {
+		for _, to := range w.capitals {
+			if from != to {
+				w.net.Change(from.id, to.id, func(f *network.Faults) { *f = network.Faults{} })
+			}
+		}
+	}
 	for _, c := range w.capitals {
 		c.clockError.Store(0)
 		_, d := c.current()

@@ -247,7 +247,7 @@ func playFaults(tb testing.TB, n *network.Network) (lines []string) {
 	c.apply(third, "third")
 	c.settle(third, rest...)
 
-	n.HealAll()
+	healAll(n, c.without()...)
 	lead := c.waitForLeader()
 	c.settle(lead)
 	addLine("%s leads after the links were healed", lead)

@@ -109,7 +109,7 @@ func TestCutOneWay(t *testing.T) {
 			t.Errorf("the request arrived %d times, want once: only the link of the answer was cut", received)
 		}
 
-		n.HealAll()
+		healAll(n, "paris", "kyiv")
 		if _, _, err := call(n, "paris", "kyiv", ""); err != nil {
 			t.Errorf("got the error %v after the links were healed", err)
 		}
@@ -140,7 +140,7 @@ func TestSlow(t *testing.T) {
 		if _, took, err := call(n, "paris", "kyiv", ""); err != nil || took < 201*time.Millisecond || took > 206*time.Millisecond {
 			t.Errorf("the link of the answer is slow: got the error %v after %v, want an answer after 201 to 206 ms", err, took)
 		}
-		n.HealAll()
+		healAll(n, "paris", "kyiv")
 		if _, took, err := call(n, "paris", "kyiv", ""); err != nil || took > 6*time.Millisecond {
 			t.Errorf("the link is healed: got the error %v after %v, want an answer after 1 to 6 ms", err, took)
 		}
@@ -260,7 +260,7 @@ func TestDownRefuses(t *testing.T) {
 		if _, _, err := call(n, "paris", "kyiv", ""); !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("the link of the refusal is cut: got the error %v, want a timeout", err)
 		}
-		n.HealAll()
+		healAll(n, "paris", "kyiv")
 		n.Up("kyiv")
 		if _, _, err := call(n, "paris", "kyiv", ""); !errors.Is(err, network.ErrRefused) {
 			t.Errorf("kyiv has no handler: got the error %v, want ErrRefused", err)
@@ -374,4 +374,15 @@ func TestSimultaneousMessages(t *testing.T) {
 			t.Errorf("%d messages arrived at %d different times, want a different time for each", 2*193, len(arrivals))
 		}
 	})
+}
+
+// healAll ends the faults of all links between some capitals.
+func healAll(n *network.Network, ids ...string) {
+	for _, from := range ids {
+		for _, to := range ids {
+			if from != to {
+				n.Change(from, to, func(f *network.Faults) { *f = network.Faults{} })
+			}
+		}
+	}
 }

@@ -1,6 +1,7 @@
 package report_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -23,7 +24,7 @@ script:
 		w.Take(&run.Report.Record[i])
 	}
 	const want = "No vote from South has been recorded for this version; earlier, it had vetoed version 1."
-	if got := w.Missing(w.Book.Plan(plan), []string{"south"}); got[0] != want {
+	if got := wording.TextsOf(w.Ending(plan).Lines); !slices.Contains(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	if got := report.PlanLine(w, plan); !strings.HasSuffix(got, "; consents: 1 of 2; no vote counted from South") {

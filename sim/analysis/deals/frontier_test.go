@@ -204,7 +204,7 @@ func TestManyOpenings(t *testing.T) {
 		}
 		first = b
 		var text bytes.Buffer
-		if err := chart.Text(&text, chart.Options{}, "", r.Sections()...); err != nil || !strings.Contains(text.String(), "and 480 more") {
+		if err := chart.Text(&text, chart.Options{}, "", r.sections(true)...); err != nil || !strings.Contains(text.String(), "and 480 more") {
 			t.Errorf("got the text (error: %v)\n%s\nwant \"and 480 more\" in it", err, text.String())
 		}
 	}

@@ -257,7 +257,7 @@ func TestLinksForbidAllDeals(t *testing.T) {
 		t.Errorf("got %s deals (exact: %t), want 0 (exact: true)", r.Space, r.Exact)
 	}
 	var text bytes.Buffer
-	if err := chart.Text(&text, chart.Options{}, "", r.Sections()...); err != nil || !strings.Contains(text.String(), "forbid every deal") {
+	if err := chart.Text(&text, chart.Options{}, "", r.sections(true)...); err != nil || !strings.Contains(text.String(), "forbid every deal") {
 		t.Errorf("got the text (error: %v)\n%s\nwant \"forbid every deal\" in it", err, text.String())
 	}
 }
@@ -282,7 +282,7 @@ func TestGolden(t *testing.T) {
 			t.Fatal(err)
 		}
 		var text bytes.Buffer
-		if err := chart.Text(&text, chart.Options{}, "", r.Sections()...); err != nil {
+		if err := chart.Text(&text, chart.Options{}, "", r.sections(true)...); err != nil {
 			t.Fatal(err)
 		}
 		j, err := json.MarshalIndent(r, "", "  ")

@@ -12,10 +12,7 @@ import (
 	prose "github.com/parley-sim/parley/sim/text"
 )
 
-// Sections describes a result in words and charts, for a terminal or a page.
-func (r *Result) Sections() []chart.Section { return r.sections(true) }
-
-// SectionsAfterOverview is like [Result.Sections], for a report that begins with [Overview]. If no
+// SectionsAfterOverview describes a result in words and charts, for a report that begins with [Overview]. If no
 // deal can pass, that has said what must give way, so this does not list the ways again.
 func (r *Result) SectionsAfterOverview() []chart.Section {
 	return r.sections(r.Passing == nil || r.Passing.Sign() > 0)

@@ -212,7 +212,7 @@ procedures: {p: {stages: [{members: [a, b, c], rule: RULE}]}}
 			t.Fatal(err)
 		}
 		var text strings.Builder
-		if err := chart.Text(&text, chart.Options{}, "", append(Answer(z, r), r.Sections()...)...); err != nil {
+		if err := chart.Text(&text, chart.Options{}, "", append(Answer(z, r), r.sections(true)...)...); err != nil {
 			t.Fatal(err)
 		}
 		got := strings.ReplaceAll(text.String(), "\u00a0", " ")

@@ -165,22 +165,6 @@ func (g *Grid) Texts(row int) []string {
 	return texts
 }
 
-// Of returns the grid of some texts.
-func Of(rows [][]string) (*Grid, error) {
-	s := &Source{}
-	for i, row := range rows {
-		for j, cell := range row {
-			if cell != "" {
-				s.Cells = append(s.Cells, Cell{Row: i, Column: j, Text: sheet.Text(cell)})
-			}
-		}
-		if len(s.Cells) > MaxCells {
-			return nil, ErrTooLarge
-		}
-	}
-	return s.Grid()
-}
-
 // NotePartlyStruck says that a cell was read without the words that are struck out.
 func (s *Source) NotePartlyStruck(c *Cell) {
 	s.Notes = append(s.Notes, fmt.Sprintf("%s: a part is struck out, so it was read as %s.", c.Name(), Quoted(c.Text)))

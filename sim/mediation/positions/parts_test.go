@@ -11,7 +11,6 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/mediation/grid"
 	"github.com/parley-sim/parley/sim/mediation/positions"
 )
 
@@ -144,8 +143,18 @@ func TestWorkbook(t *testing.T) {
 		t.Fatal(err)
 	}
 	rows, _ := book.GetRows("Positions")
-	got, _ := grid.Of(rows)
-	if want, _ := grid.Of(sheet.Cells()); !reflect.DeepEqual(got, want) {
+	filled := func(rows [][]string) map[[2]int]string {
+		cells := map[[2]int]string{}
+		for i, row := range rows {
+			for j, cell := range row {
+				if cell != "" {
+					cells[[2]int{i, j}] = cell
+				}
+			}
+		}
+		return cells
+	}
+	if !reflect.DeepEqual(filled(rows), filled(sheet.Cells())) {
 		t.Errorf("got the rows %q", rows)
 	}
 	var widths []float64

@@ -132,12 +132,8 @@ func (w Words) byAttempt(answers []account.Answer, is func(account.Answer) bool)
 	return slices.DeleteFunc(groups, func(g attemptGroup) bool { return g.who == nil })
 }
 
-// Missing writes that the consent of some parties to a plan is missing, and what became of their attempts.
-func (w Words) Missing(p *account.Plan, capitals []string) []string {
-	return w.missing(p, capitals, nil, ".")
-}
-
-// missing is like [Words.Missing]. It does not blame the capitals whose programs have failed.
+// missing writes that the consent of some parties to a plan is missing, and what became of their attempts.
+// It does not blame the capitals whose programs have failed.
 func (w Words) missing(p *account.Plan, who, failed []string, end string) (lines []string) {
 	undone, line := w.undone(p, who)
 	if len(undone) > 0 {
