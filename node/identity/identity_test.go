@@ -96,7 +96,7 @@ func TestSaveAndLoad(t *testing.T) {
 		t.Error("Save replaced the files of another authority, want an error")
 	}
 	loaded, err := LoadAuthority(filepath.Join(dir, "ca"))
-	if err != nil || loaded.Conference() != "truce" || !loaded.key.belongsTo(a.key.Signer().Public()) {
+	if err != nil || loaded.name != "truce" || !loaded.key.belongsTo(a.key.Signer().Public()) {
 		t.Fatalf("LoadAuthority = %v, %v; want the saved authority", loaded, err)
 	}
 	folder := filepath.Join(dir, "kyiv")
