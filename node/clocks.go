@@ -15,7 +15,6 @@ import (
 // The time of the conference is the latest time that the clocks of a majority of the voters have
 // reached. The leader computes it and sends it with each answer; the others date their moves by
 // that. Every capital keeps what the clocks showed, since it can be the next leader.
-// A leader of release 0.4.0 or earlier doesn't send the time, so each node then computes it itself.
 
 // maxClockError is how far a clock may differ from the time of the conference before it is named.
 const maxClockError = 2 * time.Second

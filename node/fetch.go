@@ -147,9 +147,6 @@ func (n *Node) fetchFrom(ctx context.Context, source string, q fetchRequest) boo
 		q.Have, q.Hash = uint64(len(entries)), hash[:]
 		var a fetchReply
 		err := n.ask(ctx, source, n.cfg.AttemptTimeout, q.fields, a.fields)
-		if errors.Is(err, errUnknownQuestion) {
-			a, err = n.readFromRelease(ctx, source, entries)
-		}
 		if err != nil || !n.applyFetched(&a, q.Index) {
 			return false
 		}

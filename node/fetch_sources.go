@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/hashicorp/raft"
 
@@ -60,40 +59,4 @@ func replyWith(entries []terms.Entry) (a fetchReply, err error) {
 	}
 	a.Complete = true
 	return a, nil
-}
-
-// recordReader is a Programs that can read another capital's record through its HTTP interface.
-type recordReader interface {
-	// ReadRecord returns moves from the one with the number "from" on, by a linearizable read. more
-	// is true if they do not reach the end of the record.
-	ReadRecord(ctx context.Context, capital string, from uint64) (entries []terms.Entry, more bool, err error)
-}
-
-// readFromRelease gets the moves that follow "have" from a capital that runs 0.4.0 or earlier. So a
-// capital can say no without waiting for the others to upgrade.
-func (n *Node) readFromRelease(ctx context.Context, source string, have []terms.Entry) (fetchReply, error) {
-	reader, canRead := n.cfg.Programs.(recordReader)
-	if !canRead {
-		return fetchReply{}, errUnknownQuestion
-	}
-	ctx, cancel := context.WithTimeout(ctx, n.cfg.AttemptTimeout)
-	defer cancel()
-	entries, more, err := reader.ReadRecord(ctx, source, uint64(max(len(have), 1)))
-	if err != nil {
-		return fetchReply{}, err
-	}
-	if len(have) > 0 { // its last move was read again, to see that both have the same record
-		last := &have[len(have)-1]
-		if len(entries) == 0 || entries[0].Index != last.Index || entries[0].RaftTerm != last.RaftTerm || entries[0].Move.Digest() != last.Move.Digest() {
-			return fetchReply{}, fmt.Errorf("the records of %s and %s differ", n.cfg.ID, source)
-		}
-		entries = entries[1:]
-	}
-	if more && len(entries) > 0 { // the page can end inside a submission
-		cut := entries[len(entries)-1].Index
-		entries = slices.DeleteFunc(entries, func(e terms.Entry) bool { return e.Index == cut })
-	}
-	a, err := replyWith(entries)
-	a.Complete = a.Complete && !more
-	return a, err
 }

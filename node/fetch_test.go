@@ -4,9 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -33,48 +31,6 @@ func (c *cluster) changeAnswers(id string, change func(answer []byte) []byte) {
 			return change(answer)
 		}
 		return answer
-	})
-}
-
-func unknownQuestion([]byte) []byte {
-	refusal := failed(notStored, errors.New("the request cannot be decoded"))
-	return refusal.encode()
-}
-
-// pagedRecord serves a record in pages of five moves.
-type pagedRecord struct {
-	testPrograms
-	cluster *cluster
-}
-
-func (p *pagedRecord) ReadRecord(_ context.Context, capital string, from uint64) ([]terms.Entry, bool, error) {
-	rest := p.cluster.nodes[capital].Record()[from-1:]
-	return slices.Clone(rest[:min(len(rest), 5)]), len(rest) > 5, nil
-}
-
-func TestFetchFromAnEarlierRelease(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		c := newCluster(t, "kyiv", "london", "moscow")
-		c.changeConfig = func(cfg *Config) { cfg.Programs = &pagedRecord{cluster: c} }
-		c.start()
-		defer c.stop()
-		c.makeLeader("kyiv")
-		c.foundConference()
-		c.cut("moscow", "kyiv", true)
-		c.changeAnswers("london", unknownQuestion)
-		for range 6 { // moves that wait together become one submission, and some pages end inside one
-			var together sync.WaitGroup
-			for range 3 {
-				together.Go(func() { c.say("london", "again") })
-			}
-			together.Wait()
-		}
-		time.Sleep(time.Second)
-		var moves uint64
-		_, err := c.nodes["moscow"].Read(withTimeout(t, 10*time.Second), Linearizable, func(s *terms.State) { moves = s.Sequence() })
-		if err != nil || moves != 19 {
-			t.Errorf("moscow has read %d moves (error %v), want 19", moves, err)
-		}
 	})
 }
 
@@ -123,8 +79,7 @@ func TestMovesAndReadsBehindARelay(t *testing.T) {
 // changed, and that the move which has to wait holds up no later one.
 func TestNoAnswerWithoutTheText(t *testing.T) {
 	for name, change := range map[string]func([]byte) []byte{
-		"release 0.4.0, with a closed port": unknownQuestion,
-		"another text":                      func(answer []byte) []byte { return bytes.ReplaceAll(answer, []byte("troops"), []byte("troupe")) },
+		"another text": func(answer []byte) []byte { return bytes.ReplaceAll(answer, []byte("troops"), []byte("troupe")) },
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			c := behindRelay(t, "kyiv", "london", "moscow")

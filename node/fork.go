@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -95,7 +94,6 @@ func (n *Node) Forked() <-chan struct{} { return n.fork.stopped }
 // entries. unclear is true if a majority has answered, but it is not clear yet who is right.
 func (n *Node) findFork(ctx context.Context, voters []string, moves uint64, answers map[string]reply) (unclear bool) {
 	majority := len(voters)/2 + 1
-	answers = n.ofReaders(answers)
 	if against := n.contradictedBy(answers); len(against) >= majority {
 		n.stopForked("its record is missing moves recorded by " + strings.Join(against, " and "))
 		return false
@@ -133,7 +131,7 @@ func (n *Node) findFork(ctx context.Context, voters []string, moves uint64, answ
 		if slices.Contains(voters, n.cfg.ID) {
 			have[own] = append(have[own], n.cfg.ID)
 		}
-		for id, a := range n.ofReaders(n.askVoters(ctx, voters, length)) {
+		for id, a := range n.askVoters(ctx, voters, length) {
 			if a.Number == length {
 				hash := [sha256.Size]byte(a.Hash)
 				have[hash] = append(have[hash], id)
@@ -191,16 +189,6 @@ func (n *Node) lostBy(ctx context.Context, record []terms.Entry, answers map[str
 		return shorter
 	}
 	return nil
-}
-
-// ofReaders returns the answers of those capitals whose programs can read this capital's record.
-// The others have skipped entries, so a repair would replace the right record with a wrong one.
-func (n *Node) ofReaders(answers map[string]reply) map[string]reply {
-	answers = maps.Clone(answers)
-	for _, id := range n.membersBelow(n.fsm.Format()) {
-		delete(answers, id)
-	}
-	return answers
 }
 
 // skipped reports whether another capital's last move is missing in this capital's record, although

@@ -13,8 +13,8 @@ import (
 )
 
 // Capitals upgrade one at a time. So an entry gets into the log only if the programs of all members
-// read its format. Every capital that a move passes checks this, because the leader may run a
-// release that does not. docs/engineers/upgrade.md has the view of an operator, and DESIGN.md the other guards.
+// read its format. Every capital that a move passes checks this, because each may know of another
+// downgrade. docs/engineers/upgrade.md has the view of an operator, and DESIGN.md the other guards.
 
 // Programs knows up to which format of log entries the other capitals' programs read.
 type Programs interface {
@@ -40,24 +40,14 @@ var (
 const refusedFormat terms.Refusal = "must-upgrade"
 
 // commonFormat returns the highest format that new entries may have: the lowest that a member reads.
-// But once the record has format.Vouching or a later one, that stays. A member that goes back then is
-// cut off anyway, and must not be able to switch off what the others rely on.
+// But a format that is in the record stays, because a member that goes back then is cut off anyway.
 func (n *Node) commonFormat() int {
-	if len(n.membersBelow(format.Newest)) == 0 {
-		return format.Newest
-	}
 	common := format.Newest
-	for _, id := range n.otherMembers() {
+	for _, id := range n.membersBelow(format.Newest) {
 		reads, _ := n.cfg.Programs.Reads(id)
 		common = min(common, reads)
 	}
-	if common == format.OwnWords { // only a charter brings this format
-		common = format.Vouching
-	}
-	if recorded := n.fsm.Format(); recorded >= format.Vouching {
-		return max(common, recorded)
-	}
-	return common
+	return max(common, n.fsm.Format())
 }
 
 // otherMembers returns the capitals that receive the log, except this one.
@@ -88,8 +78,8 @@ func (n *Node) membersBelow(needed int) []string {
 // have only not started yet.
 func (n *Node) notUpgraded() []string {
 	return slices.DeleteFunc(n.membersBelow(format.Newest), func(id string) bool {
-		reads, seen := n.cfg.Programs.Reads(id)
-		return !seen && reads >= format.Vouching
+		_, seen := n.cfg.Programs.Reads(id)
+		return !seen
 	})
 }
 
@@ -100,9 +90,9 @@ func (n *Node) refreshFormats(ctx context.Context) {
 	n.cfg.Programs.Refresh(ctx, n.otherMembers())
 }
 
-// awaitUpgrades calls refreshFormats as long as some member is not known to read a format.
-func (n *Node) awaitUpgrades(ctx context.Context, needed int) {
-	if len(n.membersBelow(needed)) > 0 {
+// awaitUpgrades calls refreshFormats as long as some member is not known to read the newest format.
+func (n *Node) awaitUpgrades(ctx context.Context) {
+	if len(n.membersBelow(format.Newest)) > 0 {
 		n.refreshFormats(ctx)
 	}
 }
@@ -116,22 +106,15 @@ func (n *Node) checkFormat(ctx context.Context, entry []byte) error {
 			"and send the move again", n.cfg.ID)
 	case needed == format.Oldest, n.cfg.Programs == nil:
 		return nil
-	case needed >= format.Vouching && needed <= n.fsm.Format(): // see commonFormat
+	case needed <= n.fsm.Format(): // see commonFormat
 		return nil
 	case format.CharterIn(entry) != nil: // each capital has read the charter from its own folder
 		return nil
 	}
-	// Release bbdb4205 does not check. So its format can be in the record although a member has
-	// skipped those entries and still takes part.
-	if needed > n.fsm.Format() || len(n.membersBelow(needed)) > 0 {
-		n.refreshFormats(ctx) // do not rely on old news: the first entry of a format ends the way back
-	}
+	n.refreshFormats(ctx) // do not rely on old news: the first entry of a format ends the way back
 	below := n.membersBelow(needed)
 	if len(below) == 0 {
 		return nil
-	}
-	if err := n.unexamined(below, needed); err != nil {
-		return err
 	}
 	unseen := slices.DeleteFunc(slices.Clone(below), func(id string) bool {
 		_, seen := n.cfg.Programs.Reads(id)

@@ -29,9 +29,6 @@ func clusterWithPrograms(t *testing.T, ids ...string) (*cluster, map[string]*tes
 	c, programs := newCluster(t, ids...), map[string]*testPrograms{}
 	for _, id := range ids {
 		programs[id] = &testPrograms{}
-		for _, other := range ids {
-			programs[id].reads.Store(other, format.Oldest)
-		}
 	}
 	c.changeConfig = func(cfg *Config) { cfg.Programs, cfg.Vouch = programs[cfg.ID], true }
 	c.start()
@@ -50,9 +47,6 @@ func TestAMoveWaitsForTheLastMember(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			c, programs := clusterWithPrograms(t, "a", "b", "c", "oslo")
 			defer c.stop()
-			for _, p := range programs {
-				p.reads.Clear()
-			}
 			programs[knows].reads.Store("oslo", format.Oldest)
 			c.cut("a", "b", knows == "c")
 			last := c.nodes["a"].Stats().LastMoveIndex
@@ -71,34 +65,27 @@ func TestAMoveWaitsForTheLastMember(t *testing.T) {
 	}
 }
 
-func TestVouchingBeginsWithTheLastUpgradeAndStays(t *testing.T) {
+func TestTheCommonFormatFollowsTheMembersUntilItIsRecorded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c, programs := clusterWithPrograms(t, "a", "b", "c")
 		defer c.stop()
-		programs["a"].reads.Clear()
 		replacement := terms.Move{Verb: terms.VerbPropose, Plan: "peace", Draft: &terms.Draft{Replaces: []string{"truce"}}}
 		for i, step := range []struct {
 			reads, want int
 			move        terms.Move
 		}{
-			{format.Oldest, format.Oldest, statement("old words")},
-			{format.Calendar, format.Calendar, inMonths()},
-			{format.Oldest, format.Oldest, statement("c has gone back")},
-			{format.OwnWords, format.Vouching, statement("all can vouch")},
-			{format.Oldest, format.Vouching, statement("c goes back too late")},
 			{format.Newest, format.Newest, statement("all are upgraded")},
-			{format.OwnWords, format.Vouching, statement("c goes back before a replacement")},
+			{format.Vouching, format.Vouching, statement("c goes back before a replacement")},
 			{format.Replacing, format.Replacing, statement("all can read a replacement")},
 			{format.Newest, format.Newest, replacement},
-			{format.OwnWords, format.Replacing, statement("c goes back after it")},
+			{format.Vouching, format.Replacing, statement("c goes back after it")},
 			{format.Newest, format.Newest, terms.Move{Verb: terms.VerbExpel, Against: "c", Seating: &terms.Seating{}}},
 			{format.Replacing, format.Seating, statement("c goes back after a seating that is not carried")},
 		} {
 			programs["a"].reads.Store("c", step.reads)
 			c.submit("a", step.move)
-			record := c.nodes["a"].Record()
-			if s, vouch := c.nodes["a"].Stats(), record[len(record)-1].Move.Vouch; s.CommonFormat != step.want || (vouch != nil) != (step.want >= format.Vouching) {
-				t.Errorf("step %d: the common format is %d, and the vouch %v; want format %d", i+1, s.CommonFormat, vouch, step.want)
+			if got := c.nodes["a"].Stats().CommonFormat; got != step.want {
+				t.Errorf("step %d: the common format is %d, want %d", i+1, got, step.want)
 			}
 		}
 	})

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/parley-sim/parley/node/internal/format"
 	"github.com/parley-sim/parley/node/storage"
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -102,12 +101,7 @@ func (n *Node) findHistory(ctx context.Context) error {
 	if !leads || !founded {
 		return ErrHistoryBegins
 	}
-	id := storage.NewHistory()
-	// Release bbdb4205 stores an id when it converts, and refuses capitals that have another.
-	for _, a := range n.askAll(ctx, n.membersBelow(format.Calendar+1), request{Kind: kindRecall}, recallTimeout) {
-		id = cmp.Or(a.History, id)
-	}
-	return cmp.Or(n.recordHistory(ctx, id), ErrHistoryBegins)
+	return cmp.Or(n.recordHistory(ctx, storage.NewHistory()), ErrHistoryBegins)
 }
 
 // recordHistory records the move that begins a history.

@@ -105,7 +105,6 @@ type reply struct {
 
 	// compare: the hash of the first entries of the record. The field Number says how many entries.
 	// recall: an encoded voterView, if this capital has checked its data and takes part in elections, or after wantsLog.
-	// Releases up to 0.16.0 send none, and ignore it.
 	Hash []byte
 	// In nanoseconds since 1970; 0 if the capital does not know it.
 	// compare: the time of day.

@@ -13,11 +13,7 @@ import (
 )
 
 // A question goes straight to one capital, and has an encoding of its own that begins with its name.
-// So questions can be added without a new version of the protocol: release 0.4.0 refuses them as
-// requests that it cannot read.
-
-// errUnknownQuestion: the capital runs a release that does not know the question.
-var errUnknownQuestion = errors.New("the node does not support this query")
+// So questions can be added without a new version of the protocol.
 
 // ask sends a question to a capital and reads the answer.
 func (n *Node) ask(ctx context.Context, to string, timeout time.Duration, question, answer func(*terms.Codec)) error {
@@ -26,9 +22,6 @@ func (n *Node) ask(ctx context.Context, to string, timeout time.Duration, questi
 	body, err := n.send(ctx, to, terms.Encode(question))
 	if err != nil {
 		return err
-	}
-	if _, err := decodeReply(body); err == nil {
-		return errUnknownQuestion
 	}
 	return terms.Decode(body, answer)
 }

@@ -6,7 +6,6 @@ import (
 
 	"go.uber.org/zap"
 
-	"github.com/parley-sim/parley/node/internal/format"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -35,7 +34,7 @@ func (n *Node) sign(s *terms.Submission) {
 	}
 	signs := n.cfg.Key != nil && !s.Moves[0].Verb.HasNoCapital()
 	var vouch *terms.Vouch
-	if signs && (n.cfg.Vouch && n.commonFormat() >= format.Vouching || n.latest().Vouched()) {
+	if signs && (n.cfg.Vouch || n.latest().Vouched()) {
 		vouch = n.latest().Vouch()
 	}
 	for i := range s.Moves {

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/parley-sim/parley/node/internal/fault"
-	"github.com/parley-sim/parley/node/internal/format"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -155,7 +154,6 @@ func (n *Node) learnNumber(ctx context.Context) bool {
 	}
 	s.numberKnown, s.lastNumber, s.conference = true, a.Number, a.Conference
 	n.leaderHistory.set(a.History)
-	n.awaitUpgrades(ctx, format.Vouching) // a capital that has just started may not have met all others
 	return true
 }
 
@@ -172,7 +170,6 @@ func (n *Node) record(ctx context.Context, o *submission) {
 		signed.Moves = append(signed.Moves, move)
 	}
 	s.mu.Unlock()
-	common := n.commonFormat()
 	n.sign(signed)
 	var a reply
 	encoded, err := signed.Encode()
@@ -186,9 +183,6 @@ func (n *Node) record(ctx context.Context, o *submission) {
 		o.attempts, o.doubt, s.reason = o.attempts+tries, o.doubt || doubt, a.Reason
 		s.mu.Unlock()
 		switch {
-		case n.commonFormat() < common && (a.needsUpgrade() || err == nil && a.Index == 0 && a.Results[0].Refused):
-			_ = n.pause(ctx, minPause) // a member has gone back to an earlier release: sign again, in its format
-			return
 		case err == nil && n.recordedDespite(ctx, &a, signed.Moves[0]):
 			s.mu.Lock()
 			o.doubt, s.reason = true, n.cfg.ID+"'s record has the move, but the leader's does not; check the cluster's status for a fork"

@@ -348,3 +348,8 @@ func mayBeRecorded(number uint64, err error) (MoveAnswer, error) {
 	return MoveAnswer{Outcome: node.Unknown, MayBeRecorded: true, Number: number, Result: terms.Result{Reason: err.Error()}},
 		fmt.Errorf("%w: %w", node.ErrUnknown, err)
 }
+
+func isNotFound(err error) bool {
+	var p *Problem
+	return errors.As(err, &p) && p.Code == CodeNotFound
+}

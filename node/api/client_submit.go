@@ -109,32 +109,5 @@ func (c *Client) SubmitGivenAt(ctx context.Context, move terms.Move, began time.
 // versionSeen asks the client's own capital which version a yes goes to that was given a while ago.
 func (c *Client) versionSeen(ctx context.Context, plan string, waited time.Duration) (seenAnswer, error) {
 	path := "/v1/plans/" + url.PathEscape(plan)
-	a, err := fetch[seenAnswer](ctx, c, http.MethodGet, c.bases[0]+withQuery(ctx, path+"/seen", "waited", waited.String()), nil)
-	if !isNotFound(err) {
-		return a, err
-	}
-	// Releases up to 0.4.0 lack that route. Their text counts if they say it at once.
-	read, err := fetch[PlanAnswer](ctx, c, http.MethodGet, c.bases[0]+path+"?wait="+catchUpTime.String(), nil)
-	if err != nil && !isNotFound(err) && waited == 0 {
-		if local, err := fetch[PlanAnswer](ctx, c, http.MethodGet, c.bases[0]+path+"?consistency="+nameOf(node.Local), nil); err == nil {
-			return seenAnswer{Version: local.Plan.Version}, nil
-		}
-	}
-	version := read.Plan.Version
-	switch {
-	case isNotFound(err):
-		return seenAnswer{}, nil
-	case err != nil:
-		return seenAnswer{}, err
-	case waited == 0, version == 1 && waited <= catchUpTime:
-		return seenAnswer{Version: version}, nil
-	}
-	return seenAnswer{Refusal: fmt.Sprintf("the move was delayed and specifies no version, "+
-		"and its node runs an earlier release. The current version of %.64s is %d; review it and vote again on that version",
-		plan, version)}, nil
-}
-
-func isNotFound(err error) bool {
-	var p *Problem
-	return errors.As(err, &p) && p.Code == CodeNotFound
+	return fetch[seenAnswer](ctx, c, http.MethodGet, c.bases[0]+withQuery(ctx, path+"/seen", "waited", waited.String()), nil)
 }

@@ -25,8 +25,7 @@ func (s *server) log(w http.ResponseWriter, r *request) error {
 }
 
 // Log reads the last entries of the Raft log of the client's own capital, up to the index "to". If
-// that is 0, it reads up to the end. If limit is 0, the capital chooses. Releases up to 0.7.0 lack
-// the route: then the error wraps a Problem with CodeNotFound.
+// that is 0, it reads up to the end. If limit is 0, the capital chooses.
 func (c *Client) Log(ctx context.Context, to uint64, limit int) (node.Log, error) {
 	query := url.Values{}
 	if to > 0 {

@@ -2,7 +2,6 @@ package api
 
 import (
 	"net/http"
-	"net/http/httptest"
 	"reflect"
 	"strconv"
 	"strings"
@@ -226,29 +225,6 @@ func TestAYesThatItsCallerHeldBack(t *testing.T) {
 		}
 		_, _ = client.Plan(t.Context(), "peace", node.Local)
 	}
-}
-
-// TestVersionAtAnEarlierRelease asks a capital that lacks the route.
-func TestVersionAtAnEarlierRelease(t *testing.T) {
-	f := newFake(t, "kyiv")
-	handler := handlerOf(f, Options{Identify: identifyByHeader})
-	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		r.URL.Path = strings.Replace(r.URL.Path, "/seen", "/unknown", 1)
-		r.Header.Set(headerClient, "kyiv")
-		handler.ServeHTTP(w, r)
-	}))
-	defer srv.Close()
-	client := NewClient(srv.Client(), srv.URL)
-	want := func(waited time.Duration, version int, refused bool) {
-		t.Helper()
-		if got, err := client.versionSeen(t.Context(), "peace", waited); err != nil || got.Version != version || (got.Refusal != "") != refused {
-			t.Errorf("after %v: got %+v, %v; want version %d, refused: %v", waited, got, err, version, refused)
-		}
-	}
-	want(0, 0, false)
-	f.write()
-	want(0, 1, false)
-	want(time.Minute, 0, true)
 }
 
 func TestReadsOfUnknownPlansTakeLittleMemory(t *testing.T) {

@@ -57,10 +57,10 @@ type Config struct {
 
 	// NoVouching keeps the capital's moves from vouching for the record: see node.Config.Vouch. It is
 	// for the run of a scenario, in which a capital answers by its script what it has not received.
-	NoVouching bool `json:"no_vouching,omitempty"`
+	// The key is always written: without it, nodes of 0.17.0 to 0.20.0 refuse a vouch until they have met every member.
+	NoVouching bool `json:"no_vouching"`
 
-	folder   string // the absolute path of the folder that has config.json
-	allVouch bool   // the programs of all members can vouch: see storedConfig
+	folder string // the absolute path of the folder that has config.json
 }
 
 // Endpoint is an address of a capital, as host:port. The capital listens on Listen. Everybody else
@@ -88,12 +88,8 @@ type Peer struct {
 // LoadConfig reads a config.json. An error names the file and says what is wrong in it.
 func LoadConfig(file string) (*Config, error) {
 	c := &Config{}
-	stored := c.stored()
-	if err := readJSON(file, &stored); err != nil {
+	if err := readJSON(file, c); err != nil {
 		return nil, err
-	}
-	if stored.NoVouching != nil {
-		c.NoVouching, c.allVouch = *stored.NoVouching, !*stored.NoVouching
 	}
 	var err error
 	if c.folder, err = filepath.Abs(filepath.Dir(file)); err != nil {
@@ -110,7 +106,7 @@ func (c *Config) Save(folder string) error {
 	if err := c.validate(); err != nil {
 		return err
 	}
-	return writeJSON(filepath.Join(folder, ConfigFile), c.stored())
+	return writeJSON(filepath.Join(folder, ConfigFile), c)
 }
 
 func (c *Config) validate() error {

@@ -11,7 +11,6 @@ import (
 
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/record"
-	"github.com/parley-sim/parley/node/terms"
 )
 
 // firstDataFormat is the highest format of the first release's data folders.
@@ -24,7 +23,7 @@ const firstDataFormat = 2
 // each capital converts on its own, and Raft evens out logs of different lengths as after any stop.
 // The first leader chooses the id of the new history, so each conversion gets another one.
 // The format in ownerFile changes last: until then, the conversion can be repeated.
-func convertData(folder string, charter *terms.Charter, log *zap.Logger) error {
+func convertData(folder string, log *zap.Logger) error {
 	var o owner
 	if err := readJSON(filepath.Join(folder, ownerFile), &o); err != nil || o.Format > firstDataFormat {
 		return err
@@ -53,9 +52,7 @@ func convertData(folder string, charter *terms.Charter, log *zap.Logger) error {
 	if used {
 		err = stores.SetConverted()
 	}
-	if err == nil {
-		o.Format, err = dataFormatOf(stores, charter)
-	}
+	o.Format = DataFormat
 	if err = errors.Join(err, stores.Close()); err != nil {
 		return err
 	}

@@ -9,15 +9,18 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/parley-sim/parley/node/disk"
+	"github.com/parley-sim/parley/node/internal/format"
 	"github.com/parley-sim/parley/node/internal/system"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/storage"
 )
 
-// DataFormat is the format of a new data folder. It rises (see dataFormatFor) before the folder holds
-// something that an earlier release would misread. Folders of the first release are converted when
-// their capital starts. Folders with any other format are refused and not changed.
-const DataFormat = 4
+// DataFormat is the format of a new data folder. It rises to the format of a later log entry before the
+// folder holds that entry: see guardData. Folders of the first release are converted when their capital starts,
+// and those from oldestDataFormat on only get this number. Folders with any other format are refused and not changed.
+const DataFormat = format.Required
+
+const oldestDataFormat = 4
 
 // ownerFile is the file that says to which capital a data folder belongs.
 const ownerFile = "owner.json"
@@ -58,10 +61,10 @@ func ensureOwner(folder, conference, capital string) error {
 		return fmt.Errorf("%w: this file identifies the data directory's capital and format. "+
 			"If you have a correct copy of the file, put the copy at this path. Otherwise, rename %s and keep it. "+
 			"Then start this node again to fetch the record from the others", err, folder)
-	case o.Format > newestDataFormat, o.Format > firstDataFormat && o.Format < DataFormat:
+	case o.Format > format.Newest, o.Format > firstDataFormat && o.Format < oldestDataFormat:
 		return fmt.Errorf("%s: %w: its format is %d, and this version reads formats 1, 2 and %d to %d. Nothing was changed; "+
 			"use the version that wrote the directory",
-			folder, ErrOtherFormat, o.Format, DataFormat, newestDataFormat)
+			folder, ErrOtherFormat, o.Format, oldestDataFormat, format.Newest)
 	case o.Conference != conference || o.Capital != capital:
 		return fmt.Errorf(`%s: %w: it belongs to %s in cluster %s, not to %s in cluster %s. Correct "data" in config.json`, folder, ErrOtherData, o.Capital, o.Conference, capital, conference)
 	}

@@ -116,6 +116,9 @@ func staysOnMachine(conn net.Conn) bool {
 	return from == to || IsLoopback(conn.RemoteAddr().String())
 }
 
+// maxStatus limits how much of a node's status is read.
+const maxStatus = 1 << 20
+
 // askStatus asks for a node's status over a connection, which stays usable. Another connection could
 // lead to another node. The status is nil if the node refuses the certificate, as it will do again.
 func askStatus(ctx context.Context, conn net.Conn) (*api.Status, error) {
@@ -132,7 +135,7 @@ func askStatus(ctx context.Context, conn net.Conn) (*api.Status, error) {
 		return nil, err
 	}
 	defer func() { _ = answer.Body.Close() }()
-	b, err := io.ReadAll(io.LimitReader(answer.Body, maxDescription))
+	b, err := io.ReadAll(io.LimitReader(answer.Body, maxStatus))
 	switch {
 	case err != nil, answer.StatusCode == http.StatusForbidden:
 		return nil, err

@@ -129,7 +129,7 @@ func Init(folder string, charter *terms.Charter, locations map[string]Location, 
 	}
 	names := folderNames(charter.Capitals)
 	for _, capital := range capitals {
-		c := Config{Format: ConfigFormat, Conference: withKeys.Conference, Peers: peers, Chaos: chaos, KeepsTime: !chaos, allVouch: true}
+		c := Config{Format: ConfigFormat, Conference: withKeys.Conference, Peers: peers, Chaos: chaos, KeepsTime: !chaos}
 		if err := c.writeFolder(filepath.Join(folder, names[capital.ID]), capital, locations[capital.ID], &withKeys); err != nil {
 			return err
 		}

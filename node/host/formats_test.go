@@ -1,6 +1,7 @@
 package host
 
 import (
+	"errors"
 	"fmt"
 	"path/filepath"
 	"testing"
@@ -8,8 +9,8 @@ import (
 	"github.com/hashicorp/raft"
 	"go.uber.org/zap"
 
+	"github.com/parley-sim/parley/node/internal/format"
 	"github.com/parley-sim/parley/node/storage"
-	"github.com/parley-sim/parley/node/terms"
 )
 
 func TestTheDataFormatRisesOnlyWhenItMust(t *testing.T) {
@@ -22,49 +23,35 @@ func TestTheDataFormatRisesOnlyWhenItMust(t *testing.T) {
 			return s.Log.StoreLogs(logs)
 		}
 	}
-	firstSnapshot := func(s storage.Stores) error {
+	laterSnapshot := func(s storage.Stores) error {
 		_, unused := raft.NewInmemTransport("")
 		sink, err := s.Snapshots.Create(1, 1, 1, raft.Configuration{}, 1, unused)
 		if err != nil {
 			return err
 		}
-		_, _ = sink.Write([]byte("{}"))
+		_, _ = sink.Write([]byte(format.SnapshotName(format.NewestSnapshot+1) + "\n"))
 		return sink.Close()
 	}
+	const next = format.Newest + 1 // the guard works as in the release that adds this format
 	for name, c := range map[string]struct {
-		edition terms.Edition
-		store   func(storage.Stores) error
-		want    int
+		was   int
+		store func(storage.Stores) error
+		want  int
 	}{
-		"old words":                       {0, entry(2), DataFormat},
-		"months":                          {0, entry(3), guardedDataFormat},
-		"a snapshot of the first release": {0, firstSnapshot, guardedDataFormat},
-		"months under edition 3":          {3, entry(3), DataFormat},
-		"later words under edition 3":     {3, entry(4), guardedDataFormat},
-		"a vouch under edition 5":         {5, entry(4), DataFormat},
-		"a replacement under edition 5":   {5, entry(6), replacingDataFormat},
-		"a seating after a replacement":   {5, entry(6, 7, 4), seatingDataFormat},
-		"a replacement between vouches":   {3, entry(4, 6, 4), replacingDataFormat},
+		"a folder of an early release": {oldestDataFormat, entry(), DataFormat},
+		"entries that all nodes read":  {DataFormat, entry(2, format.Required, 4), DataFormat},
+		"a new entry between old ones": {DataFormat, entry(4, next, 4), next},
+		"a new snapshot":               {DataFormat, laterSnapshot, next},
+		"an old entry after a new one": {next, entry(4), next},
+		"an entry of a later program":  {DataFormat, entry(next + 1), next},
 	} {
-		for _, already := range []bool{false, true} { // true: an earlier release has stored it
-			h := &Host{config: &Config{Data: t.TempDir()}, stores: storage.Memory(), log: zap.NewNop()}
-			steps := []func() error{
-				func() error { return ensureOwner(h.config.DataFolder(), "talks", "kyiv") },
-				func() error { return h.guardData(&terms.Charter{Edition: c.edition}) },
-				func() error { return c.store(h.stores) },
-			}
-			if already {
-				steps[1], steps[2] = steps[2], steps[1]
-			}
-			var o owner
-			for _, step := range append(steps, func() error { return readJSON(filepath.Join(h.config.DataFolder(), ownerFile), &o) }) {
-				if err := step(); err != nil {
-					t.Fatal(err)
-				}
-			}
-			if o != (owner{c.want, "talks", "kyiv"}) {
-				t.Errorf("%s (stored already: %t): %+v, want format %d", name, already, o, c.want)
-			}
+		h := &Host{config: &Config{Data: t.TempDir()}, stores: storage.Memory(), log: zap.NewNop()}
+		file := filepath.Join(h.config.DataFolder(), ownerFile)
+		var o owner
+		err := errors.Join(writeJSON(file, owner{c.was, "talks", "kyiv"}), h.guardData(next))
+		err = errors.Join(err, c.store(h.stores), readJSON(file, &o))
+		if err != nil || o != (owner{c.want, "talks", "kyiv"}) {
+			t.Errorf("%s: %+v, %v; want format %d", name, o, err, c.want)
 		}
 	}
 }

@@ -4,11 +4,13 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/internal/format"
 )
 
 // probeTime is how long a capital waits for another one before it calls it unreachable.
@@ -63,6 +65,7 @@ type Network struct {
 	Down     []string // those of Members that have not answered
 	Voters   []string // ids of the capitals that vote in Raft; none if no capital knows them
 	Expelled []string // ids of the expelled capitals, whether they run or not
+	TooOld   []string // those of Running whose release is so old that this one refuses to connect to it
 	Leader   string   // id of the capital that leads and reaches a quorum; "" if there is none
 
 	BlockedElection *BlockedElection // nil unless old configurations keep a quorum from electing a leader
@@ -119,7 +122,10 @@ func networkOf(m *members) *Network {
 		n.Members = append(n.Members, x.ID)
 		if x.Answered() {
 			n.Running, n.machines[x.ID] = append(n.Running, x.ID), x
-			n.recordFormat = max(n.recordFormat, x.vouching.recordFormat)
+			n.recordFormat = max(n.recordFormat, x.recordFormat)
+			if x.programFormat < format.Required {
+				n.TooOld = append(n.TooOld, x.ID)
+			}
 		} else {
 			n.Down = append(n.Down, x.ID)
 		}
@@ -176,6 +182,11 @@ func (x *Machine) isLeader() bool { return x.State == leader || x.State == Expel
 
 // Broken reports whether messages between two capitals are known not to arrive, in one direction or both.
 func (n *Network) Broken(a, b string) bool { return n.broken[[2]string{a, b}] }
+
+// Refused reports whether a link is broken because only one of its capitals is TooOld. Mending the network would not help.
+func (n *Network) Refused(a, b string) bool {
+	return n.Broken(a, b) && slices.Contains(n.TooOld, a) != slices.Contains(n.TooOld, b)
+}
 
 // Simulated reports whether a simulated fault blocks a line, which healing would end.
 func (n *Network) Simulated() bool { return n.simulated }
@@ -241,8 +252,12 @@ func (n *Network) IsNearLimit() bool { return !n.CanElect() && n.atBest().CanEle
 // hears no leader cannot know that there is one: it reports a time-out, or advises a restore.
 func (n *Network) whyWaiting(x *Machine) string {
 	broken := n.Broken(x.ID, n.Leader)
+	refused := those(n.TooOld, func(id string) bool { return n.Refused(x.ID, id) })
 	switch {
-	case x.State != Waiting || n.Leader == "":
+	case x.State != Waiting:
+	case len(refused) > 0:
+		return "the node refuses to connect to " + strings.Join(refused, " and ") + ", whose release is too old."
+	case n.Leader == "":
 	case broken && (x.lost || !slices.Contains(n.Voters, x.ID)):
 		return "the node is still waiting for the record or its Raft vote from the leader, " + n.Leader +
 			". The link between them is down."

@@ -20,7 +20,7 @@ func TestQuorumAndSparesAgreeWithEveryCrash(t *testing.T) {
 		var cuts [][2]string
 		for _, id := range strings.Split(voters+"xy", "") {
 			x := nodeAt(id, follower, 9, voters)
-			x.programFormat, x.vouching.recordFormat = format.Newest, format.Newest
+			x.programFormat, x.recordFormat = format.Newest, format.Newest
 			switch draw := random.IntN(16); {
 			case id == "x": // it knows the voters and the record
 			case draw == 0:
@@ -28,7 +28,7 @@ func TestQuorumAndSparesAgreeWithEveryCrash(t *testing.T) {
 			case draw == 1:
 				x.State, x.LastIndex, x.voters = Waiting, 0, nil
 			case draw == 2:
-				x.programFormat, x.vouching.recordFormat = format.Newest-1, format.Newest-1
+				x.programFormat, x.recordFormat = format.Newest-1, format.Newest-1
 			case draw == 3:
 				x.StorageError = "disk full"
 			case id != "y":
@@ -73,7 +73,7 @@ func TestANodeThatIsLeftBehindIsNoSpare(t *testing.T) {
 	machines[0].programFormat, machines[1].programFormat = format.Newest, format.Newest
 	machines[2].programFormat = format.Newest - 1
 	for recorded, want := range map[int]int{format.Newest - 1: 1, format.Newest: 0} {
-		machines[0].vouching.recordFormat = recorded
+		machines[0].recordFormat = recorded
 		n := electionAmong(machines)
 		n.Leader = "a"
 		if n.Spares() != want || n.CanRecord("c") != (want == 1) {

@@ -44,16 +44,12 @@ func restoreOne(c *Config, b *record.Backup, servers []node.RaftServer, r record
 		}
 		newFolder = filepath.Join(folder, insideWriting)
 	}
-	charter, err := c.LoadCharter()
-	if err != nil {
-		return "", err
-	}
 	stores, err := disk.Open(newFolder, zap.NewNop())
 	if err != nil {
 		return "", err
 	}
 	restoreErr := b.Restore(stores, node.Configuration(servers), r)
-	dataFormat, err := dataFormatOf(stores, charter)
+	dataFormat, err := restoredDataFormat(stores)
 	if err := errors.Join(restoreErr, err, stores.Close()); err != nil {
 		return "", err
 	}

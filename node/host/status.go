@@ -139,8 +139,9 @@ type Machine struct {
 	edition       terms.Edition // 0 if the capital does not say it
 	programFormat int           // see node.Stats.ProgramFormat; 0 if the capital does not say it
 	notUpgraded   []string      // see node.Stats.NotUpgraded
-	vouching      vouching
-	hashGo127     string // see api.Status.StateHashGo127
+	recordFormat  int           // see node.Stats.RecordFormat
+	vouched       bool          // see node.Stats.Vouched
+	noVouching    bool          // see node.Stats.NoVouching
 
 	clocksOff node.ClocksOff // as this capital sees them
 }
@@ -189,15 +190,9 @@ func (c *Client) Status(ctx context.Context, reader *api.Client, consistency nod
 	st.findLeader()
 	st.compareStates()
 	st.findUpgrades()
+	st.NotUpgraded = append(without(st.NotUpgraded, st.Network.TooOld...), st.Network.TooOld...)
 	st.findVouching()
 	st.findClocks()
-	if st.Edition == 0 && newest != nil && st.VotersKnown { // earlier releases name it only in the charter
-		limited, cancel := context.WithTimeout(ctx, lateTime)
-		defer cancel()
-		if charter, err := newest.Charter(limited, node.Local); err == nil {
-			st.Edition = charter.Rules()
-		}
-	}
 	for i := range st.Capitals { // not earlier, because findHistory and findLeader need the state in Raft
 		if x := &st.Capitals[i]; x.unsaved != "" && x.State != Forked && x.State != Expelled && x.State != Outdated {
 			x.State, x.Why = Unsaved, unsavedAdvice(x.Data, c.ClusterFlags...)
@@ -259,7 +254,7 @@ func (st *ConferenceStatus) compareStates() {
 		for _, y := range st.Capitals {
 			switch {
 			case y.lastMove == 0 || y.lastMove != x.lastMove || y.History != x.History:
-			case st.presentHash(&y) == st.presentHash(x):
+			case y.StateHash == x.StateHash:
 				same++
 			default:
 				others = append(others, y.ID)
@@ -272,16 +267,6 @@ func (st *ConferenceStatus) compareStates() {
 				strings.Join(others, " and "), x.Data)
 		}
 	}
-}
-
-// presentHash returns the hash of a node's state as this release computes it, if any node can tell.
-func (st *ConferenceStatus) presentHash(x *Machine) string {
-	for i := range st.Capitals {
-		if y := &st.Capitals[i]; y.hashGo127 != "" && y.hashGo127 == x.StateHash {
-			return y.StateHash
-		}
-	}
-	return x.StateHash
 }
 
 // findUpgrades sets st.Edition and st.NotUpgraded. A member counts as not upgraded if all capitals
@@ -297,6 +282,23 @@ func (st *ConferenceStatus) findUpgrades() {
 			latest, st.NotUpgraded = x.programFormat, slices.Clone(x.notUpgraded)
 		}
 		st.NotUpgraded = slices.DeleteFunc(st.NotUpgraded, func(id string) bool { return !slices.Contains(x.notUpgraded, id) })
+	}
+}
+
+// findVouching sets st.NotVouching. Once a move has vouched, all later ones do.
+func (st *ConferenceStatus) findVouching() {
+	var off []string
+	for i := range st.Capitals {
+		switch x := &st.Capitals[i]; {
+		case x.State == Expelled:
+		case x.vouched:
+			return
+		case x.noVouching:
+			off = append(off, x.ID)
+		}
+	}
+	if len(off) > 0 {
+		st.NotVouching = `"no_vouching" is true in config.json for ` + strings.Join(off, ", ")
 	}
 }
 
@@ -374,7 +376,7 @@ func (c *Client) askMachine(ctx context.Context, p Peer) Machine {
 	}
 	x.Name, x.Role, x.PID, x.Data, x.History = a.Name, a.Role, a.PID, a.Data, a.History
 	x.State, x.AppliedIndex, x.Sequence, x.StateHash = strings.ToLower(a.State), a.AppliedIndex, a.Sequence, a.StateHash
-	x.hashGo127, x.SetAside, x.SetAsideUnread = a.StateHashGo127, a.SetAside, a.SetAsideUnread
+	x.SetAside, x.SetAsideUnread = a.SetAside, a.SetAsideUnread
 	x.API, x.Raft, x.Leader, x.RaftTerm, x.voters, x.unsaved = a.API, a.Raft, a.Leader, a.RaftTerm, a.Voters, a.Unsaved
 	x.Version, x.CertificateUntil = a.Version, a.CertificateUntil
 	if a.CertificateUntil != 0 { // the first release does not say when its certificate ends
@@ -384,7 +386,7 @@ func (c *Client) askMachine(ctx context.Context, p Peer) Machine {
 	x.LastIndex, x.CommitIndex, x.waitsFor = a.LastIndex, a.CommitIndex, a.WaitsFor
 	x.StorageError, x.StorageErrorAt = a.StorageError, a.StorageErrorAt
 	x.edition, x.programFormat, x.notUpgraded = a.Edition, a.ProgramFormat, a.NotUpgraded
-	x.vouching = vouching{a.RecordFormat, a.CommonFormat, a.NoVouching, a.Vouched}
+	x.recordFormat, x.noVouching, x.vouched = a.RecordFormat, a.NoVouching, a.Vouched
 	x.clocksOff, x.SkippedSeconds = a.ClocksOff, a.SkippedSeconds
 	for _, problem := range []struct{ state, why string }{{Waiting, a.NoVoteReason}, {Expelled, a.Expelled}, {Outdated, a.Outdated}, {Forked, a.Forked}} {
 		if problem.why != "" {

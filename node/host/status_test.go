@@ -81,13 +81,3 @@ func TestEqualIndexesWithUnequalHashesAreAFork(t *testing.T) {
 		}
 	}
 }
-
-func TestAReleaseBuiltWithAnotherGoHasNotForked(t *testing.T) {
-	for hash, want := range map[string]bool{"former": false, "other": true} {
-		upgraded := Machine{StateHash: "present", hashGo127: "former", lastMove: 5}
-		st := &ConferenceStatus{Voters: 3, Capitals: []Machine{{StateHash: hash, lastMove: 5}, upgraded, upgraded}}
-		if st.compareStates(); (st.Capitals[0].State == Forked) != want {
-			t.Errorf("with the %s hash, the node is %q", hash, st.Capitals[0].State)
-		}
-	}
-}

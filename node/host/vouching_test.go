@@ -25,12 +25,12 @@ func withObserver(t *testing.T) []*host.Config {
 }
 
 // TestVouchingWithAMemberThatNeverStarted founds a conference of which one node never runs. Folders
-// that a release has written lack the key no_vouching, and so may belong to a program that cannot vouch.
+// of early releases lack the key no_vouching.
 func TestVouchingWithAMemberThatNeverStarted(t *testing.T) {
 	t.Parallel()
 	for name, test := range map[string]struct{ setting, why string }{
 		"new":          {`"no_vouching": false`, ""},
-		"of a release": {`"probes": ""`, "no version that supports vouching is known to be running at moscow"},
+		"of a release": {`"probes": ""`, ""},
 		"switched off": {`"no_vouching": true`, `"no_vouching" is true in config.json for kyiv, london`},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -58,7 +58,7 @@ func TestVouchingWithAMemberThatNeverStarted(t *testing.T) {
 			if vouch := hosts[0].Node().Record()[1].Move.Vouch; (vouch != nil) != (test.why == "") {
 				t.Errorf("the first move has the vouch %v", vouch)
 			}
-			if name == "new" && len(st.NotUpgraded) > 0 {
+			if len(st.NotUpgraded) > 0 {
 				t.Errorf("the status of a new cluster advises to upgrade %q", st.NotUpgraded)
 			}
 			if !strings.Contains(st.NotVouching, test.why) || test.why == "" && st.NotVouching != "" {

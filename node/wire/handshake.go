@@ -71,12 +71,18 @@ var addressPattern = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`^([\w.-]{1,255}|\[[0-9A-Fa-f:.]+\]):[1-9][0-9]{0,4}$`)
 })
 
-// checkHello returns an error if another capital has another version or history than this one.
+// errTooOld is the error for a capital whose program does not read format.Required.
+var errTooOld = errors.New("this release refuses nodes of 0.16.0 or earlier; stop all nodes, upgrade them, and start them again")
+
+// checkHello returns an error if another capital is too old, or has another version or history than this one.
 func (w *Wire) checkHello(peer string, h hello) error {
 	if h.Version != version {
 		return fmt.Errorf("%w: %s uses version %d of the protocol, but %s uses version %d; "+
 			"run the same version of Parley on every node",
 			ErrOtherVersion, peer, h.Version, w.capital, version)
+	}
+	if h.Reads < format.Required {
+		return fmt.Errorf("%s must be upgraded: %w", peer, errTooOld)
 	}
 	return w.checkHistory(peer, h.History)
 }
@@ -234,7 +240,7 @@ func (w *Wire) connectHandshake(ctx context.Context, t *tls.Conn, to string) (he
 	if err := writeHello(t, hello{Version: version, History: w.opts.History(), Reads: format.Newest}); err != nil {
 		return h, err
 	}
-	if err = w.checkHello(to, h); errors.Is(err, ErrOtherHistory) {
+	if err = w.checkHello(to, h); errors.Is(err, ErrOtherHistory) || errors.Is(err, errTooOld) {
 		w.log.Warn("this node will not connect to " + to + ": " + err.Error())
 	}
 	return h, err

@@ -15,20 +15,13 @@ import (
 	"github.com/parley-sim/parley/node/internal/format"
 )
 
-// A program says in its hello which formats of log entries it reads. The releases e3f340bc and
-// bbdb4205 do not, and their messages are alike. So the wire has them examined.
+// A program says in its hello which formats of log entries it reads. The wire remembers that, so
+// that a capital which is down counts with what it ran last.
 
 // ProgramOptions are the settings for Wire.Reads and Wire.Refresh. The zero value is valid.
 type ProgramOptions struct {
 	// Least is a format that every program reads which can run a capital of this conference.
 	Least int
-
-	// Vouching has the capitals that count as reading format.Vouching until they are seen.
-	Vouching []string
-
-	// Examine, if set, finds out the format of a program that does not say it. The parameter "api"
-	// is the host:port that the capital has sent for its HTTP interface.
-	Examine func(ctx context.Context, capital, api string) (format int, err error)
 
 	// Save, if set, stores what the wire knows. Known is the text that Save has got last.
 	Save  func(text string) error
@@ -39,14 +32,9 @@ type ProgramOptions struct {
 type sighting struct {
 	Reads int       `json:"reads"`
 	Seen  time.Time `json:"seen"`
-	Says  bool      `json:"says"` // the program has said its format itself
 
-	current bool // Reads is known to be that of the program which has sent the last hello
-	saved   bool // this process has stored a sighting of the capital
+	saved bool // this process has stored a sighting of the capital
 }
-
-// assumed is the time of a sighting that nobody has made: see ProgramOptions.Vouching.
-var assumed = time.Unix(0, 0).UTC()
 
 // programs has the last sighting of each capital.
 type programs struct {
@@ -64,14 +52,9 @@ func (p *programs) load(o ProgramOptions, log *zap.Logger) {
 	if json.Unmarshal([]byte(o.Known), &p.last) != nil || p.last == nil { // then the capitals are asked again
 		p.last = map[string]sighting{}
 	}
-	for _, id := range o.Vouching {
-		if _, seen := p.last[id]; !seen { // as a sighting, so that nodes of earlier releases are told; each true one is later
-			p.last[id] = sighting{Reads: format.Vouching, Seen: assumed, Says: true}
-		}
-	}
 }
 
-func (p *programs) least() int { return max(p.opts.Least, format.Oldest) }
+func (p *programs) least() int { return max(p.opts.Least, format.Required) }
 
 func (p *programs) get(capital string) (sighting, bool) {
 	p.mu.Lock()
@@ -98,7 +81,7 @@ func (p *programs) update(capital string, change func(*sighting)) {
 	}
 	s.saved = true
 	p.last[capital] = s
-	if p.opts.Save == nil || old.saved && s.Reads == old.Reads && s.Says == old.Says {
+	if p.opts.Save == nil || old.saved && s.Reads == old.Reads {
 		return
 	}
 	b, _ := json.Marshal(p.last) // every field can be encoded
@@ -107,37 +90,15 @@ func (p *programs) update(capital string, change func(*sighting)) {
 	}
 }
 
-// meet notes the hello of a capital. If that names no format, the result of an earlier examination
-// counts until the next one.
+// meet notes the hello of a capital.
 func (p *programs) meet(capital string, reads int) {
-	p.update(capital, func(s *sighting) {
-		if reads > 0 || s.Says {
-			s.Reads = reads
-		}
-		s.Seen, s.Says, s.current = time.Now().UTC(), reads > 0, reads > 0
-	})
-}
-
-// examine finds out and notes the format of a capital whose hello names none.
-func (p *programs) examine(ctx context.Context, capital, api string) (int, error) {
-	if p.opts.Examine == nil || p.least() >= format.Calendar { // all later programs name their format
-		return p.least(), nil
-	}
-	reads, err := p.opts.Examine(ctx, capital, api)
-	if err == nil {
-		p.update(capital, func(s *sighting) {
-			if !s.Says {
-				s.Reads, s.current = reads, true
-			}
-		})
-	}
-	return reads, err
+	p.update(capital, func(s *sighting) { s.Reads, s.Seen = reads, time.Now().UTC() })
 }
 
 // Reads implements node.Programs.
 func (w *Wire) Reads(capital string) (format int, seen bool) {
 	s, seen := w.programs.get(capital)
-	return max(s.Reads, w.programs.least()), seen && !s.Seen.Equal(assumed)
+	return max(s.Reads, w.programs.least()), seen
 }
 
 // Refresh implements node.Programs. For a capital that does not answer, the latest sighting counts,
@@ -155,7 +116,7 @@ func (w *Wire) Refresh(ctx context.Context, capitals []string) {
 			if at := slices.Index(capitals, id); at >= 0 && !reached[at] {
 				w.programs.update(id, func(s *sighting) {
 					if theirs.Seen.After(s.Seen) && theirs.Seen.Before(now.Add(maxClockLead)) {
-						s.Reads, s.Seen, s.Says, s.current = theirs.Reads, theirs.Seen, theirs.Says, false
+						s.Reads, s.Seen = theirs.Reads, theirs.Seen
 					}
 				})
 			}
@@ -173,29 +134,15 @@ func (w *Wire) askSightings(ctx context.Context, capital string) (theirs map[str
 	if w.Connect(ctx, capital) != nil {
 		return nil, false
 	}
-	s, _ := w.programs.get(capital)
-	if !s.Says {
-		if !s.current {
-			_, _ = w.programs.examine(ctx, capital, w.API(capital)) // after an error, the next call tries again
-		}
-		return nil, true
-	}
 	if answer, err := w.call(ctx, http.MethodGet, capital, nil); err != nil || json.Unmarshal(answer, &theirs) != nil {
 		return nil, true
 	}
 	return theirs, true
 }
 
-// checkReads returns an error unless the program at the other end of a dialed connection reads a
-// format. If that program is replaced during the examination, the connection has ended anyway.
-func (w *Wire) checkReads(ctx context.Context, c *conn, needed int) (err error) {
-	reads := c.greeting.Reads
-	if reads == 0 && needed <= format.Calendar {
-		if reads, err = w.programs.examine(ctx, c.peer, c.greeting.API); err != nil {
-			return fmt.Errorf("%s will receive no more entries until its Parley version is known: %w", c.peer, err)
-		}
-	}
-	if reads < needed {
+// checkReads returns an error unless the program at the other end of a dialed connection reads a format.
+func (w *Wire) checkReads(c *conn, needed int) error {
+	if c.greeting.Reads < needed {
 		w.log.Warn(c.peer + " must be upgraded: its version of Parley cannot read the latest entries of the record, so it does not get them")
 		return fmt.Errorf("%w: %s must be upgraded before it gets further entries", ErrOtherVersion, c.peer)
 	}

@@ -6,7 +6,7 @@ import (
 )
 
 // Reaches reports whether a request gets to a capital and is answered, before ctx ends. A capital
-// that refuses this one for its version or its history is reached: the network is not the cause.
+// that refuses this one for its version of the protocol or its history is reached: the network is not the cause.
 func (w *Wire) Reaches(ctx context.Context, capital string) bool {
 	if w.faults.Blocks(capital) {
 		return false

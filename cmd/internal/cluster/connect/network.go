@@ -38,6 +38,15 @@ func HinderedText(n *host.Network) string {
 	return "Not counted toward the quorum: " + strings.Join(causes, "; ") + ".\n"
 }
 
+// TooOldText names the nodes that this release refuses, and says what to do. It is "" if there are none.
+func TooOldText(n *host.Network) string {
+	if len(n.TooOld) == 0 {
+		return ""
+	}
+	return "Must be upgraded: " + console.And(n.TooOld) + ". This release refuses to connect to nodes of 0.16.0 or earlier. " +
+		"Stop all nodes, upgrade them, and start them again.\n"
+}
+
 func quorumAndLeader(n *host.Network) string {
 	needed := fmt.Sprintf("%d of %s needed", n.Quorum(), text.Count(len(n.Voters), "voting node"))
 	ids := console.Those(n.Running, n.CanRecord)
@@ -80,13 +89,13 @@ func whyNoLeader(n *host.Network) string {
 // LinesText says who is cut off, which lines are broken, and what to do. It is "" if all lines work.
 func (s *Session) LinesText(n *host.Network) string {
 	if len(BrokenLines(n)) == 0 {
-		return ""
+		return TooOldText(n)
 	}
 	cutOff := ""
 	if off := console.Those(n.Running, n.CutOff); len(off) > 0 {
 		cutOff = "Cannot reach a quorum to commit moves: " + console.And(off) + ".\n"
 	}
-	return cutOff + s.BrokenText(n)
+	return cutOff + TooOldText(n) + s.BrokenText(n)
 }
 
 // BrokenText is the part of LinesText that no table of nodes shows.
@@ -107,11 +116,12 @@ func (s *Session) LineAdvice(n *host.Network) string {
 
 // BrokenLines describes the broken lines in few words. A partition becomes one item, such as
 // "kyiv, paris | london, moscow": each capital before the bar is parted from each after it.
+// It leaves out the lines that TooOldText explains.
 func BrokenLines(n *host.Network) (items []string) {
 	all := slices.Concat(n.Running, n.Down)
 	told := map[string]bool{} // the capitals whose broken lines are all in items
 	partedFrom := func(id string) []string {
-		return console.Those(all, func(other string) bool { return !told[other] && n.Broken(id, other) })
+		return console.Those(all, func(other string) bool { return !told[other] && n.Broken(id, other) && !n.Refused(id, other) })
 	}
 	for {
 		var most []string
@@ -177,6 +187,9 @@ func (s *Session) lackOfQuorum(n *host.Network, capital string) string {
 	withRepairs := func(cause string) string {
 		if broken { // ImpairedText has the advice for slow links
 			cause = Sentences(cause, s.LineAdvice(n))
+		}
+		if len(n.TooOld) > 0 {
+			cause = Sentences(cause, strings.TrimRight(TooOldText(n), ".\n"))
 		}
 		if len(down) > 0 && (n.Leader == "" || n.CutOff(capital) && wouldReach) {
 			return Sentences(cause, "No response from "+console.And(down), s.DownAdviceOnce(down...))

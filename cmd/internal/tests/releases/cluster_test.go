@@ -2,7 +2,6 @@ package releases
 
 import (
 	"bufio"
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -74,7 +73,7 @@ func clusterOf(u user) *cluster {
 		t.Cleanup(c.clients[id].Close)
 	}
 	c.replace(founder, capitals...)
-	c.mustRecord("kyiv", false)
+	c.mustRecord("kyiv")
 	return c
 }
 
@@ -107,8 +106,8 @@ func (c *cluster) stop(id string, signal os.Signal) {
 	}
 }
 
-// start starts the node of a capital. It returns false if the version refuses the data folder.
-func (c *cluster) start(id string, v version) bool {
+// start starts the node of a capital.
+func (c *cluster) start(id string, v version) {
 	c.t.Helper()
 	log, err := os.OpenFile(c.path(id, "log"), os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
 	check(c.t, err)
@@ -118,25 +117,20 @@ func (c *cluster) start(id string, v version) bool {
 	check(c.t, err)
 	cmd.Stderr = log
 	check(c.t, cmd.Start())
-	if line, _ := bufio.NewReader(out).ReadString('\n'); strings.Contains(line, "https://") {
-		c.nodes[id] = &process{v, cmd}
-		return true
+	if line, _ := bufio.NewReader(out).ReadString('\n'); !strings.Contains(line, "https://") {
+		err = cmd.Wait()
+		written, _ := os.ReadFile(log.Name())
+		c.t.Fatalf("%s does not start (%v): %s", id, err, written[max(0, len(written)-1000):])
 	}
-	err = cmd.Wait()
-	written, _ := os.ReadFile(log.Name())
-	if last := written[bytes.LastIndexByte(bytes.TrimSpace(written), '\n')+1:]; !bytes.Contains(last, []byte("another version of parley wrote the data folder")) {
-		c.t.Fatalf("%s does not start (%v): %s", id, err, last)
-	}
-	return false
+	c.nodes[id] = &process{v, cmd}
 }
 
 // replace runs a version at some capitals, one after the other.
 func (c *cluster) replace(v version, ids ...string) {
 	c.t.Helper()
 	for _, id := range ids {
-		if c.stop(id, os.Interrupt); !c.start(id, v) {
-			c.t.Fatalf("the data folder of %s is refused", id)
-		}
+		c.stop(id, os.Interrupt)
+		c.start(id, v)
 	}
 }
 
@@ -162,14 +156,11 @@ func (c *cluster) snapshot(id string) {
 	c.await(id+" writes a snapshot", func(ctx context.Context) error { _, err := c.at(id).Snapshot(ctx); return err })
 }
 
-// submit proposes a plan with a new label, and notes the outcome. With newWords, it lasts for months.
-func (c *cluster) submit(id string, newWords bool, limit time.Duration) error {
+// submit proposes a plan with a new label, and notes the outcome.
+func (c *cluster) submit(id string, limit time.Duration) error {
 	c.moves++
 	move := terms.Move{Verb: terms.VerbPropose, Plan: fmt.Sprint("plan-", c.moves), Draft: &terms.Draft{Procedure: "plan",
 		Terms: []terms.Setting{{Term: "force", Value: terms.Value{Kind: terms.KindChoice, Choice: "un"}}}}}
-	if newWords {
-		move.Draft.Lasts = terms.Months(3)
-	}
 	ctx, cancel := context.WithTimeout(c.t.Context(), limit)
 	defer cancel()
 	answer, err := c.at(id).SubmitUntilKnown(ctx, move)
@@ -184,17 +175,22 @@ func (c *cluster) submit(id string, newWords bool, limit time.Duration) error {
 	return err
 }
 
-func (c *cluster) mustRecord(id string, newWords bool) {
+func (c *cluster) mustRecord(id string) {
 	c.t.Helper()
-	check(c.t, c.submit(id, newWords, patience))
+	check(c.t, c.submit(id, patience))
 }
 
-// mustWaitFor checks that a move with new words is not recorded, because of exactly these capitals.
-func (c *cluster) mustWaitFor(id string, who ...string) {
+// support has some capitals make a move, which the rules must accept.
+func (c *cluster) support(move terms.Move, ids ...string) {
 	c.t.Helper()
-	err := c.submit(id, true, patience)
-	if !errors.Is(err, node.ErrNotRecorded) || !errors.Is(err, node.ErrMustUpgrade) || !strings.Contains(err.Error(), " at "+strings.Join(who, " and ")+".") {
-		c.t.Fatalf("a move with new words at %s: %v; want that it is not recorded, and that %q must upgrade", id, err, who)
+	for _, id := range ids {
+		c.await("the move of "+id+" is recorded", func(ctx context.Context) error {
+			answer, err := c.at(id).SubmitUntilKnown(ctx, move)
+			if err == nil && answer.Outcome != node.Recorded {
+				c.t.Fatalf("the move of %s is refused: %s", id, answer.Reason)
+			}
+			return err
+		})
 	}
 }
 

@@ -9,9 +9,29 @@ import (
 	"testing"
 )
 
+// testPrograms compares all that the latest release offers to programs.
 func testPrograms(t *testing.T, commit string, release, present version) {
 	was := cachedAnswers(t, release, func() offer { return answersOf(t, release, release) })
-	is := answersOf(t, present, release)
+	compare(t, commit, release, was, answersOf(t, present, release))
+}
+
+// testOutcomes compares only what comes of the scenario files of an earlier release.
+func testOutcomes(t *testing.T, commit string, release, present version) {
+	play := func(v version) offer {
+		o := offer{}
+		o.addScenarios(newUser(t, v), filepath.Join(release.source, "scenarios"))
+		return o
+	}
+	was := cachedAnswers(t, release, func() offer { return play(release) })
+	maps.DeleteFunc(was, func(line string, _ bool) bool { return !scenarioLine.MatchString(line) })
+	compare(t, commit, release, was, play(present))
+}
+
+// compare reports the answers of a release that no longer hold, unless exceptions.txt has them.
+func compare(t *testing.T, commit string, release version, was, is offer) {
+	if len(was) == 0 {
+		t.Fatal("the release has given no answers")
+	}
 	var broken []string
 	for _, line := range slices.Sorted(maps.Keys(was)) {
 		if !is[line] {
@@ -34,7 +54,7 @@ func testPrograms(t *testing.T, commit string, release, present version) {
 		}
 		t.Errorf("no longer holds: %s %s", commit, line)
 	}
-	t.Logf("compared %d commands, flags, keys, routes, metrics and outcomes", len(was))
+	t.Logf("compared %d answers", len(was))
 }
 
 var scenarioLine = regexp.MustCompile(`^scenario (\S+\.yaml)`)

@@ -28,28 +28,26 @@ func TestReleases(t *testing.T) {
 		return once("release "+commit, func() version { return cachedRelease(t, checkout, commit) })
 	}
 	all := lines(t, "testdata/releases.txt")
-	latest, _, _ := strings.Cut(all[len(all)-1], " ")
+	first, latest := all[0], all[len(all)-1]
+	seeds := uint64(2)
 	if depth.IsFull() {
-		t.Run("mixed", func(t *testing.T) {
-			testMixed(t, release(t, "e3f340bc"), release(t, "bbdb4205"), release(t, "b59976a7"), release(t, latest), present)
-		})
-		t.Run("skipped", func(t *testing.T) { testSkipped(t, release(t, "610a736b"), present) })
-		t.Run("agenda", func(t *testing.T) { testOpenAgenda(t, release(t, "b58faad0"), present) })
-		t.Run("replacement", func(t *testing.T) { testReplacement(t, release(t, "84f79736"), present) })
+		seeds = 8
+		t.Run("rolling from 0.17.0", func(t *testing.T) { testRolling(t, release(t, "daa74908"), present, 3) })
 	} else {
-		all = all[len(all)-1:]
-		t.Run("mixed", func(t *testing.T) { testMixedWithLatest(t, release(t, latest), present) })
+		all = []string{latest}
 	}
+	t.Run("rolling from the latest", func(t *testing.T) { testRolling(t, release(t, latest), present, seeds) })
+	t.Run("stopped from 0.16.0", func(t *testing.T) { testStopped(t, release(t, "271806c2"), present) })
 	t.Run("documented Go", func(t *testing.T) { testDocumentedGo(t, release(t, latest), present) })
-	t.Run("voters", func(t *testing.T) { testVoters(t, release(t, "271806c2"), present) })
 	t.Run("long record", func(t *testing.T) { testLongRecord(t, release(t, "b88ef008"), present) })
-	for _, line := range all {
-		commit, promise, _ := strings.Cut(line, " ")
+	for _, commit := range all {
 		t.Run(commit, func(t *testing.T) {
 			t.Parallel()
 			t.Run("stored data", func(t *testing.T) { testStoredData(t, release(t, commit), present) })
-			if promise == "programs" {
+			if commit == latest {
 				t.Run("programs", func(t *testing.T) { testPrograms(t, commit, release(t, commit), present) })
+			} else if commit != first {
+				t.Run("outcomes", func(t *testing.T) { testOutcomes(t, commit, release(t, commit), present) })
 			}
 		})
 	}
