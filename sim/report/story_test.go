@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
@@ -16,7 +17,7 @@ import (
 func TestStepsOfRunningConference(t *testing.T) {
 	r := reporttest.PlayDirect(t, "gaza-phases-2025").Report
 	var b strings.Builder
-	if err := report.WritePlansOfCharter(&b, &r.Scenario.Charter, r.Plans, nil, report.Options{Width: 1000}); err != nil {
+	if err := report.WritePlans(wording.WordsForCommands(&r.Scenario.Charter), &b, r.Plans, nil, report.Options{Width: 1000}); err != nil {
 		t.Fatal(err)
 	}
 	if want := "done 2025-02-27, 4 days late; confirmed by Doha"; !strings.Contains(b.String(), want) {
