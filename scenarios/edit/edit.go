@@ -51,7 +51,7 @@ type splice struct {
 }
 
 // Edited returns the text of the file after some edits. Everything else stays, also comments and line
-// ends, but the text is UTF-8: [textfile.File.Encode] gives it the encoding of the file. Only
+// ends, but the text is UTF-8 without a byte order mark: see [textfile.File.Encode]. Only
 // comments in or next to a removed or replaced value can be lost. There is an error if an edit
 // cannot be made, or if two edits overlap. A short form stays, if it can say what the edit says.
 // What the file implies is written out where the edit would otherwise change it.

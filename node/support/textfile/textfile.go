@@ -10,26 +10,20 @@ package textfile
 import (
 	"bytes"
 	"fmt"
-	"regexp"
+	"io"
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // File is the text of a file. It remembers how the file was saved: see [File.Encode].
 type File struct {
 	Text string // UTF-8 without a byte order mark; every line end is "\n"
 
-	// Note says for the user that some letters may be wrong, and what to do. It is "" if there is
-	// no doubt. NoteLine is the line, from 1, of the first doubtful letter.
-	Note     string
-	NoteLine int
-
-	mark     string            // the byte order mark, as the file has it
-	encoding encoding.Encoding // nil for UTF-8
-	original string            // Text with the line ends of the file
+	hasMark bool   // the file begins with a byte order mark
+	lineEnd string // of its first line
 }
 
 // Error says why a file is not text, and what to do.
@@ -53,76 +47,34 @@ func errorAt(text string, i int, format string, args ...any) *Error {
 	return &Error{1 + strings.Count(before, "\n"), 1 + column, fmt.Sprintf(format, args...)}
 }
 
-// Decode reads the bytes of a file. The first of these decides the encoding: a byte order mark, the
-// zero bytes of UTF-16, valid UTF-8, and a declaration such as <?xml encoding="windows-1251"?> or
-// "# encoding: windows-1251". Any other file is read as Windows-1252, with a note.
+// Decode reads a file in UTF-8, or in UTF-16 with a byte order mark.
 //
 // The error is an [*Error]. It names files that are no plain text, such as those of Word.
 func Decode(src []byte) (*File, error) {
-	if what := otherFormat(src); what != "" {
+	body, _, _ := transform.Bytes(unicode.BOMOverride(transform.Nop), src) // never fails: invalid UTF-16 becomes U+FFFD
+	if what := otherFormat(body); what != "" {
 		return nil, &Error{Text: what}
 	}
-	f := &File{}
-	f.mark, f.encoding = unicodeForm(src)
-	body, guessed := src[len(f.mark):], false
-	if f.encoding == nil && !utf8.Valid(body) {
-		name := declared(body)
-		switch f.encoding = singleByte(name); {
-		case f.mark != "" || f.encoding == nil && mostlyUTF8(body):
-			i := firstInvalid(body)
-			return nil, errorAt(string(body), i, "invalid UTF-8 byte 0x%02x; retype this character and save the file as UTF-8",
-				body[i])
-		case f.encoding == nil && name != "":
-			return nil, &Error{Text: fmt.Sprintf("unsupported encoding %q; save the file as UTF-8", name)}
-		case f.encoding == nil:
-			f.encoding, guessed = charmap.Windows1252, true
-		}
+	text := strings.TrimSuffix(string(body), "\x1a") // "copy a+b" of Windows ends a file with this character
+	isUTF8 := utf8.Valid(src)                        // then U+FFFD is a character of the file
+	if i := strings.IndexFunc(text, func(r rune) bool { return r == 0 || r == utf8.RuneError && !isUTF8 }); i >= 0 {
+		return nil, errorAt(text, i, `the file is not UTF-8; save it with the encoding UTF-8 (in Excel, choose Save As > "CSV UTF-8")`)
 	}
-	if f.encoding != nil {
-		body, _ = f.encoding.NewDecoder().Bytes(body) // these decoders never fail: they write U+FFFD
-	}
-	f.original = strings.TrimSuffix(string(body), "\x1a") // "copy a+b" of Windows ends a file with this character
-	f.Text = unixLines(f.original)
-	if what := otherFormat([]byte(f.Text[:min(len(f.Text), 64)])); what != "" {
-		return nil, &Error{Text: what}
-	}
-	if i := strings.IndexByte(f.Text, 0); i >= 0 {
-		return nil, errorAt(f.Text, i, "unexpected NUL byte: the file is binary or mixes encodings (>> in Windows PowerShell can "+
-			"cause this); save it as UTF-8 text")
-	}
-	f.doubt(guessed)
-	return f, nil
+	return &File{Text: unixLines(text), hasMark: !bytes.Equal(body, src), lineEnd: usualEnds.FindString(text)}, nil
 }
 
-// doubt writes the note, if the encoding was guessed or if another program has guessed wrongly.
-func (f *File) doubt(guessed bool) {
-	at, note := -1, ""
-	if guessed {
-		at = strings.IndexFunc(f.Text, func(r rune) bool { return r >= utf8.RuneSelf })
-		note = "the file is not UTF-8 and was read as Windows-1252; if %q looks wrong, save the file as UTF-8"
-	} else if found := findGarbled(f.Text); found != nil {
-		at = found[0]
-		note = `%q looks like garbled UTF-8 (> in Windows PowerShell can cause this); ` +
-			`retype these characters, or get a fresh copy with "parley scenarios ID -o FILE"`
+// Encode returns a new text of the file in UTF-8, with the file's line ends, and with a byte order mark if it had one.
+func (f *File) Encode(text string) []byte {
+	if f.hasMark {
+		text = "\ufeff" + text
 	}
-	if at < 0 {
-		return
-	}
-	word := f.Text[strings.LastIndexAny(f.Text[:at], " \t\n\"'{[>")+1:]
-	if end := strings.IndexAny(word, " \t\n\"',}]<"); end >= 0 {
-		word = word[:end]
-	}
-	f.Note, f.NoteLine = fmt.Sprintf(note, fmt.Sprintf("%.30s", word)), 1+strings.Count(f.Text[:at], "\n")
+	return []byte(f.WithLineEnds(text))
 }
 
-// garbled matches UTF-8 of common letters and quotes, read as Windows-1252 or as code page 437 or 850.
-var garbled = regexp.MustCompile(`Ã[\x{a1}-\x{a9}\x{b1}-\x{ba}\x{bc}]|â€|ΓÇ|ÔÇ|\pL├[^\s─]`)
-
-func findGarbled(text string) []int {
-	if !strings.ContainsAny(text, "Ã€Ç├") { // much quicker than the pattern
-		return nil
-	}
-	return garbled.FindStringIndex(text)
+// NewReader returns the text of a stream that Parley wrote in UTF-8, such as a trace, and that
+// another program may have saved again: as UTF-16, with a byte order mark, or with other line ends.
+func NewReader(r io.Reader) io.Reader {
+	return &lineReader{r: transform.NewReader(r, unicode.BOMOverride(transform.Nop))}
 }
 
 // otherFormat names a file that is no plain text, and says what to do. It returns "" for all other

@@ -147,14 +147,14 @@ func TestSavedAgain(t *testing.T) {
 		return regexp.MustCompile(`(?m)^ +`).ReplaceAllStringFunc(river, func(s string) string { return strings.Repeat(with, len(s)/2) })
 	}
 	for name, src := range map[string]string{
-		"UTF-16": utf16, "Windows-1252": western, "tabs": indented("\t"), "no-break spaces": indented("\u00a0\u00a0"), "Markdown": "```yaml\n" + river + "```\n",
+		"UTF-16": utf16, "tabs": indented("\t"), "no-break spaces": indented("\u00a0\u00a0"), "Markdown": "```yaml\n" + river + "```\n",
 	} {
 		if got := meaning(t, src); got != meaning(t, river) {
 			t.Errorf("%s: got %.400s", name, got)
 		}
 	}
-	if s, err := parser.Parse("-", []byte(western)); err != nil || len(s.Warnings) != 1 || !strings.Contains(s.Warnings[0].Text, "Windows-1252") {
-		t.Errorf("Windows-1252: got %v, want a note", err)
+	if _, err := parser.Parse("-", []byte(western)); err == nil || !strings.Contains(err.Error(), "the file is not UTF-8") {
+		t.Errorf("Windows-1252: got %v, want an error", err)
 	}
 }
 

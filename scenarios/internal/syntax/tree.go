@@ -184,9 +184,6 @@ func (p *Reader) ReadText(src []byte) *textfile.File {
 		}
 		p.Stop(at, "", "unexpected control character 0x%02x; delete it", text[i])
 	}
-	if f.Note != "" {
-		p.DoubtAt(model.Position{Line: f.NoteLine, Column: 1}, "", "%s", f.Note)
-	}
 	return f
 }
 

@@ -229,7 +229,6 @@ func TestLosses(t *testing.T) {
 		"missing utility":   {map[string]string{"d.json": domainJSON, "p.json": `{"LinearAdditiveUtilitySpace": {"issueUtilities": {"x": {"discreteutils": {"valueUtilities": {"a": 1}}}}, "issueWeights": {"x": 1}}}`}, `the value "b" has no utility`},
 		"a template":        {map[string]string{"d.xml": domainXML, "p.xml": fmt.Sprintf(profileXML, "0.5", "1"), "q.xml": strings.ReplaceAll(fmt.Sprintf(profileXML, "null", "1"), `evaluation="1"`, "")}, "it is a template rather than a party"},
 		"uncertain profile": {map[string]string{"d.xml": domainXML, "p.xml": strings.Replace(fmt.Sprintf(profileXML, "0.5", "1"), "<utility_space>", `<utility_space type="UNCERTAIN">`, 1)}, "uncertain preferences"},
-		"Windows-1252":      {map[string]string{"d.xml": strings.ReplaceAll(domainXML, `value="a"`, "value=\"\x80\""), "p.xml": strings.Replace(fmt.Sprintf(profileXML, "0.5", "1"), `value="a"`, `value="€"`, 1)}, "was read as Windows-1252"},
 		"discount factor":   {map[string]string{"d.json": domainJSON, "p.json": strings.Replace(fmt.Sprintf(profileJSON, "w", "p"), `"name": "p"`, `"name": "p", "discount_factor": 0.9`, 1)}, "the discount factor 0.9 is ignored"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"unicode/utf16"
 )
 
-// TestEncodings checks that Read finds out the encoding of an XML file.
+// TestEncodings checks that an XML file is read in the encoding that it declares, and that no other is guessed.
 func TestEncodings(t *testing.T) {
 	const text = `<negotiation_template><issue index="1" name="Gebühr"><item value="€5"/><item value="frei"/></issue></negotiation_template>`
 	const profile = `<utility_space><issue index="1" name="Gebühr"><item value="€5" evaluation="1"/><item value="frei" evaluation="2"/></issue><weight index="1" value="1"/></utility_space>`
@@ -20,15 +20,14 @@ func TestEncodings(t *testing.T) {
 	}
 	windows1252 := strings.NewReplacer("ü", "\xfc", "€", "\x80").Replace
 	for name, src := range map[string]string{
-		"UTF-8":                           text,
-		"UTF-8 with byte order mark":      "\ufeff" + text,
-		"UTF-16, little-endian":           string(littleEndian),
-		"UTF-16, big-endian":              string(bigEndian),
-		"Windows-1252, not declared":      windows1252(text),
-		"Windows-1252, declared as UTF-8": `<?xml version="1.0" encoding="UTF-8"?>` + windows1252(text),
-		"Windows-1252, declared":          `<?xml version="1.0" encoding="windows-1252"?>` + windows1252(text),
-		"ISO-8859-15, declared":           `<?xml version="1.0" encoding="ISO-8859-15"?>` + strings.NewReplacer("ü", "\xfc", "€", "\xa4").Replace(text),
-		"UTF-8, declared":                 `<?xml version="1.0" encoding="UTF-8"?>` + text,
+		"UTF-8":                      text,
+		"UTF-8 with byte order mark": "\ufeff" + text,
+		"UTF-16, little-endian":      string(littleEndian),
+		"UTF-16, big-endian":         string(bigEndian),
+		"UTF-8, saved again":         `<?xml version="1.0" encoding="ISO-8859-1"?>` + text,
+		"Windows-1252, declared":     `<?xml version="1.0" encoding="windows-1252"?>` + windows1252(text),
+		"ISO-8859-15, declared":      `<?xml version="1.0" encoding="ISO-8859-15"?>` + strings.NewReplacer("ü", "\xfc", "€", "\xa4").Replace(text),
+		"UTF-8, declared":            `<?xml version="1.0" encoding="UTF-8"?>` + text,
 	} {
 		d, err := Read(writeFiles(t, map[string]string{"d.xml": src, "p.xml": profile}), Options{})
 		if err != nil {
@@ -37,6 +36,12 @@ func TestEncodings(t *testing.T) {
 		}
 		if want := []string{"€5", "frei"}; d.Issues[0].Name != "Gebühr" || !reflect.DeepEqual(d.Issues[0].Values, want) {
 			t.Errorf("%s: got the issue %q with the values %q, want \"Gebühr\" with %q", name, d.Issues[0].Name, d.Issues[0].Values, want)
+		}
+	}
+	for _, head := range []string{"", `<?xml version="1.0" encoding="UTF-8"?>`, `<?xml encoding="US-ASCII"?>`, `<?xml encoding="unknown"?>`} {
+		_, err := Read(writeFiles(t, map[string]string{"d.xml": head + "\n" + windows1252(text), "p.xml": profile}), Options{})
+		if err == nil || !strings.Contains(err.Error(), "d.xml: line 2: the file is not UTF-8") {
+			t.Errorf("Windows-1252 after %q: got %v, want an error with the line", head, err)
 		}
 	}
 }

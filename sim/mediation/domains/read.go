@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/parley-sim/parley/node/support/textfile"
@@ -132,21 +131,12 @@ func read(files []file, o Options) (*Domain, error) {
 			c.parties = append(c.parties, &party{file: f.name, name: withoutExtension(f.name), read: func(*Domain) (*Profile, error) { return nil, err }})
 		}
 	}
-	d, err := c.domain()
-	if err != nil {
-		return nil, err
-	}
-	for _, f := range files {
-		if saved, err := textfile.Decode(f.src); err == nil && saved.Note != "" && slices.Contains(d.Files, f.name) {
-			d.addLoss(f.name, "%s", saved.Note)
-		}
-	}
-	return d, nil
+	return c.domain()
 }
 
 // add adds the domain or the profiles in a file, unless the user chose another format.
 func (c *contents) add(f *file) error {
-	saved, err := textfile.Decode(f.src)
+	saved, err := textfile.Decode(fromDeclaredEncoding(f.src))
 	if err != nil {
 		return err
 	}

@@ -8,6 +8,9 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding/htmlindex"
 
 	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/scenarios"
@@ -25,6 +28,29 @@ type element struct {
 // lessThan matches an attribute that contains one "<" and no ">". XML does not allow such
 // attributes, but they are in files of Genius, a program that simulates negotiations.
 var lessThan = lazy.Compile(`="[^"<>]*<[^"<>]*"`)
+
+var (
+	declaration = lazy.Compile(`^\s*<\?xml[^>]*encoding\s*=\s*["']([\w-]+)`)
+	defaultName = lazy.Compile(`(?i)^utf|ascii$`) // programs write these names whatever the encoding is
+)
+
+// fromDeclaredEncoding converts an XML file to UTF-8 from the encoding that it declares. Other files stay as they are,
+// and so does one that is UTF-8 already: a text editor saves it without changing the declaration.
+func fromDeclaredEncoding(src []byte) []byte {
+	m := declaration().FindSubmatch(src)
+	if m == nil || defaultName().Match(m[1]) || utf8.Valid(src) {
+		return src
+	}
+	declared, err := htmlindex.Get(string(m[1]))
+	if err != nil {
+		return src
+	}
+	text, _ := declared.NewDecoder().Bytes(src) // never fails: an invalid byte becomes U+FFFD
+	if bytes.ContainsRune(text, utf8.RuneError) {
+		return src
+	}
+	return text
+}
 
 // readXML reads an XML file. If the file defines an entity of its own, such as &north;, the entity
 // is not replaced by its text.

@@ -92,6 +92,8 @@ func (t *Table) Grid() (*Grid, error) {
 	return g, err
 }
 
+// read does not use encoding/csv: pasted cells, .tsv files and Markdown tables have quotation marks among their
+// words, which its strict mode refuses, and after which its lazy mode swallows rows.
 func (t *Table) read(visit func(Cell)) {
 	t.notes = nil
 	src, ends := t.src, string([]byte{t.separator, '\n'})

@@ -58,7 +58,7 @@ func importSheet(e *console.Env, c *cli.Context) error {
 	return nil
 }
 
-// writeImported writes the scenario to a new file, or over the file of --into, in that file's encoding.
+// writeImported writes the scenario to a new file, or over the file of --into, with that file's line ends.
 func writeImported(e *console.Env, c *cli.Context, text string) error {
 	out := c.String("output")
 	if !console.SameFile(out, c.String("into")) || console.IsStream(out) {

@@ -77,11 +77,13 @@ func TestPassOutlivesExperiments(t *testing.T) {
 	class := fails.and(progress()).named("ana/").
 		and(fails.and(progress()).and(files{"talks.yaml": "script: ["}).named("ben/")).
 		and(files{"cy.json": string(must(json.Marshal(map[string]any{"exercises": []any{work}})))})
+	work.PassedFiles["talks.yaml"] = []byte("# Tr\xeave\n" + passes["talks.yaml"]) // 0.20.0 stored Windows-1252 as it was
+	class = class.and(fails.and(progress()).named("cz/"))
 	work.PassedFiles["talks.yaml"] = l.Files["talks.yaml"] // a pass that was only written into the progress
 	class = class.and(fails.and(progress()).named("di/"))
 
 	const kept = " | 10 ✓ | graded on the most recent passing version"
-	want := []string{"ana" + kept, "ben" + kept, "cy" + kept,
+	want := []string{"ana" + kept, "ben" + kept, "cy" + kept, "cz" + kept,
 		"di" + failsBoth + "; the saved progress shows that the work passed on 2026-03-02"}
 	for _, packed := range []files{class, {"class.zip": class.zipped()}} {
 		dir := packed.write(t)

@@ -258,7 +258,7 @@ func (f *Folder) origin() string {
 	return shortName(f.Lesson)
 }
 
-// readJSON reads a file as readBounded does, in whatever encoding an editor has saved it.
+// readJSON reads a file as readBounded does, also if an editor has saved it as UTF-16.
 func readJSON(file string, limit int64) ([]byte, error) {
 	b, err := readBounded(file, limit)
 	if err != nil {

@@ -5,6 +5,9 @@ import (
 	"maps"
 	"time"
 
+	"golang.org/x/text/encoding/charmap"
+
+	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
@@ -37,7 +40,7 @@ func (k *marker) orPassed(present Summary, p *piece, b *budget) Summary {
 		files := maps.Clone(f.Lesson.Files)
 		for name := range files {
 			if content, kept := f.State.PassedFiles[name]; kept {
-				files[name] = content
+				files[name] = storedText(content)
 			}
 		}
 		g, err := k.play(p, files, b, false) // the student's folder has the later files
@@ -53,4 +56,14 @@ func (k *marker) orPassed(present Summary, p *piece, b *budget) Summary {
 		present.Notes = append(present.Notes, "the saved progress shows that the work passed on "+day)
 	}
 	return present
+}
+
+// storedText returns a passed file in an encoding that is still read. Up to 0.20.0, a file could also
+// pass as Windows-1252, and the progress has its bytes, which nobody can save again as UTF-8.
+func storedText(content []byte) []byte {
+	if _, err := textfile.Decode(content); err == nil {
+		return content
+	}
+	text, _ := charmap.Windows1252.NewDecoder().Bytes(content) // never fails
+	return text
 }

@@ -7,7 +7,7 @@ import (
 )
 
 // encode answers the question "encode". The page edits UTF-8 with "\n". So that a saved file differs from the opened one
-// only where it was changed, it gets its encoding and its line ends back.
+// only where it was changed, it gets its byte order mark and its line ends back.
 func encode(q *question) (map[string][]byte, error) {
 	opened, err := textfile.Decode(q.Bytes)
 	if err != nil {

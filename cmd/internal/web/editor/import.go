@@ -90,11 +90,7 @@ func gridOf(file string, src []byte, sheet string) (*grid.Grid, error) {
 	if strings.EqualFold(path.Ext(file), ".tsv") && strings.Contains(f.Text, "\t") {
 		t, _ = positions.SplitAt(f.Text, "\t")
 	}
-	g, err := t.Grid()
-	if err == nil && f.Note != "" {
-		g.Notes = append(g.Notes, text.UpperFirst(f.Note)+".")
-	}
-	return g, err
+	return t.Grid()
 }
 
 // importing is how far the import of a sheet came.
@@ -184,7 +180,6 @@ func pastedFlag(flag, value string) string { return advice.Bare(flag + " " + chi
 // opened is a file that somebody has opened in the page, or cells that somebody has pasted.
 type opened struct {
 	Text     string              `json:"text"`
-	Note     string              `json:"note,omitempty"` // if the encoding of a scenario had to be guessed
 	Sheet    bool                `json:"sheet,omitempty"`
 	Layout   positions.Layout    `json:"layout,omitempty"`
 	Layouts  [][2]string         `json:"layouts,omitempty"` // each with its words
@@ -209,7 +204,7 @@ func open(q *question) (*opened, error) {
 	if q.Format == "table" {
 		g, err = grid.OfPasted(q.Bytes)
 	} else if f := scenarioIn(q.Name, q.Bytes); f != nil {
-		return &opened{Text: f.Text, Note: f.Note}, nil
+		return &opened{Text: f.Text}, nil
 	} else {
 		g, err = gridOf(q.Name, q.Bytes, "")
 	}

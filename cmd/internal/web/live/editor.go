@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -104,7 +105,7 @@ func (e *editorServer) open() (*textfile.File, error) {
 		return nil, fmt.Errorf("%s is too large: a scenario can have at most %d bytes", e.file, scenarios.MaxSize)
 	}
 	saved, err := textfile.Decode(src)
-	if err != nil && utf8.Valid(src) { // the page shows what is wrong with it, and it can be corrected there
+	if err != nil && utf8.Valid(src) && !slices.Contains(src, 0) { // the page shows what is wrong with it, and it can be corrected there
 		return &textfile.File{Text: string(src)}, nil
 	} else if err != nil {
 		return nil, fmt.Errorf("%s: %w", e.file, err)
@@ -169,7 +170,7 @@ func (e *editorServer) answer(ctx context.Context, w http.ResponseWriter, r *htt
 	_ = out.Encode(last)
 }
 
-// save writes a new text to the file, in the encoding and with the line ends that the file has.
+// save writes a new text to the file, in UTF-8 and with the line ends that the file has.
 // The page also sends the old text: the text that the file had
 // when the page last read or saved it. If the file now has neither the old text nor the new one,
 // the file has changed meanwhile, and save returns an error.
@@ -206,7 +207,7 @@ func (e *editorServer) save(data json.RawMessage) error {
 	}
 	src := now.Encode(*q.Text)
 	if len(src) > scenarios.MaxSize {
-		return fmt.Errorf("the file was not saved: in its encoding it would have %d bytes, but a scenario can have at most %d", len(src), scenarios.MaxSize)
+		return fmt.Errorf("the file was not saved: with its line endings it would have %d bytes, but a scenario can have at most %d", len(src), scenarios.MaxSize)
 	}
 	if err := replace(e.file, src); err != nil {
 		return fmt.Errorf("the file was not saved: %w", err)

@@ -8,13 +8,13 @@ import (
 	"testing"
 )
 
-// TestSaveAsItWas checks that a save keeps the encoding and the line ends, and that a save without a
+// TestSaveAsItWas checks that a save writes UTF-8, keeps the byte order mark and the line ends, and that a save without a
 // change leaves the file alone.
 func TestSaveAsItWas(t *testing.T) {
 	for before, after := range map[string]string{
-		"a: 1\r\nb: Tr\xeave\r\n":            "a: 2\r\nb: Tr\xeave\r\n",
-		"\ufeffa: 1\r\nb: é\n":               "\ufeffa: 2\r\nb: é\n",
-		"\xff\xfea\x00:\x00 \x001\x00\n\x00": "\xff\xfea\x00:\x00 \x002\x00\n\x00",
+		"a: 1\r\nb: Trêve\r\n":               "a: 2\r\nb: Trêve\r\n",
+		"\ufeffa: 1\r\nb: é\n":               "\ufeffa: 2\r\nb: é\r\n",
+		"\xff\xfea\x00:\x00 \x001\x00\n\x00": "\ufeffa: 2\n",
 	} {
 		e := &editorServer{file: filepath.Join(t.TempDir(), "x.yaml")}
 		if err := os.WriteFile(e.file, []byte(before), 0o600); err != nil {

@@ -4,8 +4,6 @@
 #   - harbour_city.xml: the discount factor 0.90 is ignored: in a scenario, utilities do not decrease over time
 #   - harbour_empty_utility.xml: the file was skipped: it has no utilities, so it is a template rather than a party
 #   - harbour_port.xml: uncertain preferences become certain: in the scenario, the party knows its whole score sheet
-#   - harbour.xml: the file is not UTF-8 and was read as Windows-1252; if "€5" looks wrong, save the file as UTF-8
-#   - harbour_port.xml: the file is not UTF-8 and was read as Windows-1252; if "€5" looks wrong, save the file as UTF-8
 #
 # Renamed:
 #   - issue "Dues" is now dues

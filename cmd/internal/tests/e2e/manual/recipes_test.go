@@ -87,6 +87,25 @@ func TestShardsOfTheRecipesSurviveARestart(t *testing.T) {
 	}
 }
 
+func TestConversionToUTF8(t *testing.T) {
+	t.Parallel()
+	r := recipesOf(t, "docs/scenarios/spellings.md", "bot", "sh", "iconv")
+	command := regexp.MustCompile(`(?m)^iconv .*`).FindString(r.page)
+	for encoding, title := range map[string][2]string{"windows-1252": {"Tr\xeave", "Trêve"}, "windows-1251": {"\xcc\xe8\xf0", "Мир"}} {
+		old := "scenario: talks\r\ntitle: " + title[0] + "\r\ncapitals: [north, south, isle]\r\n"
+		if err := os.WriteFile(filepath.Join(r.dir, "talks.yaml"), []byte(old), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if got := r.sh("! parley check talks.yaml"); !strings.Contains(got, "talks.yaml:2:") || !strings.Contains(got, "not UTF-8") {
+			t.Errorf("%s: got %q, want an error in line 2", encoding, got)
+		}
+		r.sh(strings.Replace(command, "windows-1252", encoding, 1))
+		if got := r.sh("parley run talks-utf8.yaml"); !strings.Contains(got, title[1]) {
+			t.Errorf("%s: got %q, want the title %q", encoding, got, title[1])
+		}
+	}
+}
+
 func TestTheLoopOverSeedsEndsInItsTable(t *testing.T) {
 	t.Parallel()
 	r := recipesOf(t, "docs/engineers/protocol.md", "bot", "sh", "jq")

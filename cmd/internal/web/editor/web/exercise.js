@@ -8,6 +8,7 @@ import { choices } from "./dialogs.js";
 import { field } from "./fields.js";
 import { markdown } from "./markdown.js";
 import { hasPuzzleWork } from "./puzzles/progress.js";
+import { textOf } from "./textfile.js";
 import { sign } from "../../shared/outcome.js";
 
 export class Exercise {
@@ -307,8 +308,10 @@ export function exercises(list, kept, open) {
     }
   };
   const pick = h("input.sr", { type: "file", accept: ".json", tabindex: -1, "aria-hidden": "true", onchange: async () => {
-    const work = await new Response(pick.files[0]).json().catch(() => null);
+    const [file] = pick.files;
+    const work = await textOf(file).then(JSON.parse).catch((err) => err);
     pick.value = "";
+    if (work instanceof Error && !(work instanceof SyntaxError)) return put(wrong, `Cannot read ${file.name}: ${work.message}.`);
     if (!work?.pack) return put(wrong, "This is not an exercise file. Choose the file from your teacher that ends in .exercise.json.");
     const before = kept[work.lesson];
     const replacesWork = before && before.pack !== work.pack && predicted(before);

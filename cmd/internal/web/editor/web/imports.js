@@ -12,7 +12,7 @@ export { pasted };
 /** @typedef {{name: string, heading: string, role: string, says: string, doubt: string}} Column */
 /** @typedef {{layout?: string, roles: string[], same: string[]}} Choices */
 /**
- * @typedef {{text?: string, note?: string, sheet?: boolean, layout?: string, layouts?: [string, string][], read?: Column[], roles?: string[], notes?: string[], defaults?: string[], mistakes?: string[],
+ * @typedef {{text?: string, sheet?: boolean, layout?: string, layouts?: [string, string][], read?: Column[], roles?: string[], notes?: string[], defaults?: string[], mistakes?: string[],
  *   merged?: string, kept?: string, changes?: string[], questions?: {old: string, new: string, text: string}[]}} Opened
  */
 /** @typedef {{ask: Ask, open: (file: Chosen) => void, replace: (text: string) => void, recent: Chosen[], onlyFile?: string, forget: () => void}} Hooks */
@@ -48,7 +48,6 @@ export async function receive(hooks, file, name) {
   const read = (/** @type {Choices} */ said) => hooks.ask("open", { bytes, name, format, ...said });
   /** @type {Opened} */
   const first = await read({ roles: [], same: [] });
-  if (first.note) dialog(name, h("p", {}, first.note));
   if (first.sheet) preview(hooks, name, first, read);
   else hooks.open({ title: name, text: first.text ?? "", original: bytes });
 }

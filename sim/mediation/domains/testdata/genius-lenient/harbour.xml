@@ -5,9 +5,9 @@
 	<utility_space number_of_issues="0">
 		<objective index="1" etype="objective" type="objective" description="" name="Harbour">
 			<issue index="2" name="Dues" description="for each ship">
-				<item index="1" value="€5"></item>
-				<item index="2" value="€10"></item>
-				<item index="3" value="< €20"></item>
+				<item index="1" value="â‚¬5"></item>
+				<item index="2" value="â‚¬10"></item>
+				<item index="3" value="< â‚¬20"></item>
 			</issue>
 			<issue vtype="discrete" name="Quay & crane" index="3">
 				<item index="1" value="north & south"/>

@@ -1,11 +1,11 @@
 <utility_space type="UNCERTAIN">
 <objective name="Harbour" index="1" description="" etype="objective" type="objective">
 <issue vtype="discrete" name="Dues" index="2" etype="discrete" type="discrete">
-<item evaluation="0.0" index="1" value="€5"> 
+<item evaluation="0.0" index="1" value="â‚¬5"> 
 </item> 
-<item evaluation="3.0" index="2" value="€10"> 
+<item evaluation="3.0" index="2" value="â‚¬10"> 
 </item> 
-<item evaluation="7.0" index="3" value="< €20"> 
+<item evaluation="7.0" index="3" value="< â‚¬20"> 
 </item> 
 </issue>
 <issue name="Quay & crane" index="3">

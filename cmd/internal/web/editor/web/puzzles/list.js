@@ -3,6 +3,7 @@
 import { h, patch, setText } from "../../../shared/dom.js";
 import { download } from "../exports.js";
 import { button, keepingFocus } from "../stage/parts.js";
+import { textOf } from "../textfile.js";
 import { nameOf, Students } from "./students.js";
 
 /** @typedef {import("./types.js").Puzzle} Puzzle */
@@ -91,7 +92,7 @@ export class PuzzleList {
     if (!file) return;
     try {
       if (file.size > MOST_BYTES) throw new Error("it is too large to be a puzzle progress file");
-      await this.choose({}, { name: file.name, text: await file.text() });
+      await this.choose({}, { name: file.name, text: await textOf(file) });
     } catch (err) {
       this.say(`Cannot read ${file.name}: ${err.message}.`);
     }
