@@ -5,6 +5,9 @@ import "strings"
 // markdownRule matches the line below the headings of a table in Markdown.
 var markdownRule = Pattern(`(?m)^ *\|? *:?-+:? *(?:\| *:?-+:? *)+\|? *\r?$`)
 
+// codeFence matches the lines with three backticks around a table that was copied from Markdown.
+var codeFence = Pattern("\\A```\\w*[ \t]*(?m:$)|(?m:^)```\\s*\\z")
+
 // fromMarkdown writes a table with bars as one with tabs, and reports whether the text has such a table.
 // Each line stays a row, so that a cell's name tells its line. A line outside the table is one
 // cell, since a legend can have bars too.

@@ -27,6 +27,9 @@ func Split(src, separators string, rank func(row []string) int, headed int) *Tab
 	if first, rest, _ := strings.Cut(src, "\n"); strings.HasPrefix(strings.Trim(first, `"`), "sep=") { // for Excel, which hides this line
 		src = rest
 	}
+	if strings.HasPrefix(src, "```") {
+		src = codeFence().ReplaceAllString(src, "")
+	}
 	if table, is := fromMarkdown(src); is {
 		src, separators = table, "\t"
 	}
