@@ -71,7 +71,7 @@ type Grid struct {
 	Rows, Columns []int        // for each row and column of Cells, that of the sheet
 	Short         map[int]bool // the rows of the sheet that have one cell fewer than the longest
 	Pasted        bool         // it comes from the clipboard, so a number that is a Text can have been rounded
-	Notes         []string     // what the author may not expect: hidden cells, other sheets, the encoding
+	Notes         []string     // what the author may not expect: hidden cells, other sheets
 }
 
 // Grid lays out the cells, and fills the merged ranges.

@@ -239,7 +239,7 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 		"bargain":  func() (any, error) { return letBargain(ctx, q) },           // the file in which the capitals bargain
 		"form":     func() (any, error) { return showForm(q) },                  // the file as a form
 		"play":     func() (any, error) { return e.whatIf(ctx, q) },             // the run on nodes after a gesture, and the gestures that it allows
-		"encode":   func() (any, error) { return encode(q) },                    // the file in the encoding in which it was opened
+		"encode":   func() (any, error) { return encode(q) },                    // the file with the line ends that it had
 		"run":      func() (any, error) { return e.run(ctx, q) },                // how the scenario ends on machines
 		"page":     func() (any, error) { return e.page(ctx, q) },               // the page that shows the run on machines, as an HTML file
 		"why":      func() (any, error) { return e.why(ctx, q, progress) },      // changes that would lead to another outcome
