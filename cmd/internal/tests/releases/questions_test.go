@@ -51,11 +51,7 @@ func mainScenarios(t *testing.T, library, pattern string) (files []string) {
 
 // addCommands adds all commands with their flags.
 func (o offer) addCommands(u user) {
-	name := "testdata/commands_test.go.txt"
-	if _, err := os.Stat(filepath.Join(u.source, "cmd/internal/commands")); err == nil { // after 0.11.0
-		name = "testdata/packages_test.go.txt"
-	}
-	test, err := filepath.Abs(name)
+	test, err := filepath.Abs("testdata/packages_test.go.txt")
 	check(u.t, err)
 	others, err := filepath.Glob(filepath.Join(u.source, "cmd/parley/*_test.go"))
 	check(u.t, err)
