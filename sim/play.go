@@ -34,7 +34,7 @@ const (
 // progress, even if its context has ended before, and the error names Watch.
 type Options struct {
 	On       Backend                   // where the machines run; by default Virtual
-	Seed     *int64                    // seed of the random numbers; nil: the seed of the scenario; it reaches Raft only after [bubble.EnableSeed]
+	Seed     *int64                    // seed of the random numbers; nil: the seed of the scenario
 	Trace    func(network.Message)     // called when a message between machines is sent, held, delivered or lost; never with Cluster or Direct
 	Watch    func(Event)               // called for every change of machines, lines and scenario time, never concurrently; never with Direct
 	Progress func(done, total float64) // called after each event with the days of scenario time that have passed, and the days of the whole run
@@ -74,6 +74,7 @@ func runInTurn(ctx context.Context, o bubble.Options, f func()) error {
 
 // Play plays a scenario. Calls in virtual time wait for each other, since Play changes GOMAXPROCS
 // and the random numbers for the whole process while it runs; afterwards, math/rand has a random seed.
+// Such a call also adds a setting to GODEBUG, so that the seed reaches Raft: see [bubble.EnableSeed].
 // If ctx ends, Play stops playing or waiting, and returns the error of ctx. No process and no folder of
 // a cluster is left when it returns. If Play returns an error, the outcome is unknown.
 //
@@ -115,6 +116,7 @@ func Play(ctx context.Context, s *model.Scenario, o Options) (*Report, error) {
 	}
 	switch {
 	case o.On == Virtual:
+		bubble.EnableSeed()
 		err = runInTurn(ctx, bubble.Options{Seed: seed, Deterministic: true, Watchdog: watchdog, Alive: &alive, MemoryLimit: memoryLimit(o),
 			Linger: bubble.DefaultLinger + 2*maxDelay(s)}, func() { play(context.Background()) })
 	case o.On == Wall:

@@ -14,13 +14,22 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/bubble"
 	"github.com/parley-sim/parley/sim/network"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 	"github.com/parley-sim/parley/sim/simtest/golden"
 )
 
-func init() { bubble.EnableSeed() } // as the command does
+func TestPlayIsRepeatableByDefault(t *testing.T) {
+	s := parseText(t, "format: 2\ncapitals: [a, b, c]\nscript: [{at: 1h, crash: leader}]\n")
+	var lines [2]string
+	for i := range lines {
+		t.Setenv("GODEBUG", "")
+		lines[i], _ = traceLine(t, s, sim.Options{})
+	}
+	if lines[0] != lines[1] {
+		t.Errorf("one seed gave two runs: %q", lines)
+	}
+}
 
 // tracesFile has a line for each of 300 drawn files. Every build compares its runs with it: the
 // normal one, "make race" and "make wasm". If only hashes change, nodes send other messages than

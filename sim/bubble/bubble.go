@@ -1,7 +1,7 @@
 // Package bubble runs a function in virtual time. The function and all goroutines that it starts
 // are a bubble: they share a fake clock. When all of them wait, the clock jumps to the next timer.
 // So thirteen seconds of Raft take a few milliseconds.
-// This package serves the parley command. Other programs need only [EnableSeed], and play a scenario with
+// This package serves the parley command. Other programs play a scenario with
 // [github.com/parley-sim/parley/sim].
 //
 // The package uses testing/synctest, which is made for tests but also works in an ordinary program.

@@ -13,7 +13,7 @@ import (
 const seedSetting = "randseednop=0"
 
 // EnableSeed makes [Options.Seed] reach hashicorp/raft, which draws its timeouts from the global
-// source of math/rand. Call it once, at the start of the program. It adds randseednop=0 to the
+// source of math/rand. sim.Play calls it, and more calls change nothing. It adds randseednop=0 to the
 // environment variable GODEBUG. A //go:debug line would do the same, but would not compile under a
 // Go that has dropped the setting.
 func EnableSeed() {

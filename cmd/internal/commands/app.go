@@ -94,8 +94,6 @@ func App(e *console.Env) *cli.App {
 		action := c.Action
 		c.Action = func(ctx *cli.Context) error {
 			e.Began = true
-			warn := e.WatchDash(ctx)
-			defer warn()
 			return action(ctx)
 		}
 	}

@@ -6,21 +6,26 @@ import (
 	"testing"
 )
 
-func TestAnOutputNamedDashGetsAWarning(t *testing.T) {
-	for line, want := range map[string]bool{
-		"import s.csv -o -":                  true,
-		"schema -o -":                        true,
-		"run march-truce --direct --junit -": true,
-		"new -":                              false,
+func TestNoOutputIsNamedDash(t *testing.T) {
+	for line, want := range map[string]int{
+		"import s.csv -o -":                  2,
+		"import s.csv --output -":            2,
+		"schema -o -":                        2,
+		"run march-truce --direct --junit -": 2,
+		"stress march-truce --out -":         2,
+		"sweep march-truce --examples -":     2,
+		"init march-truce -o -":              2,
+		"lesson start 1 -":                   2,
+		"new -":                              0,
 	} {
 		t.Chdir(t.TempDir())
 		write(t, "s.csv", "Issue,North,South\nMonitors,UN,OSCE\n")
 		var out, errs strings.Builder
 		status := Run(t.Context(), strings.Fields("parley "+line), strings.NewReader(""), &out, &errs)
 		_, err := os.Stat("-")
-		warns := strings.Contains(errs.String(), "not standard output")
-		if status != 0 || warns != want || (err == nil) != want {
-			t.Errorf("%s: status %d, file error %v; want a file and a warning: %t\n%s", line, status, err, want, &errs)
+		isExplained := want == 0 || strings.Contains(errs.String(), "./-")
+		if status != want || !isExplained || err == nil {
+			t.Errorf("%s: status %d, file error %v; want status %d and no file\n%s", line, status, err, want, &errs)
 		}
 	}
 }

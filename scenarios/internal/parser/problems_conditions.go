@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/internal/lint"
 	"github.com/parley-sim/parley/scenarios/internal/message"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
@@ -129,7 +131,30 @@ func (p *Parser) runKeyCure(v syntax.Value, e syntax.Entry) string {
 		return `this condition cannot have a time limit; to check it at that time, move it under "expect" and use at: ` +
 			e.Value.YAML()
 	}
-	return "this condition is not supported here; to make a step wait for it, use when: " + v.YAML()
+	return "this condition is not supported here; to make a step wait for it, use " + p.asWhen(v)
+}
+
+// asWhen writes a condition under "when" for a hint. If it would be refused there, it returns only the key.
+func (p *Parser) asWhen(v syntax.Value) string {
+	if p.inWhen || !p.canRead(func(trial *Parser) { trial.when(&model.Step{}, v) }) {
+		return `"when"`
+	}
+	return "when: " + v.YAML()
+}
+
+// fitsIf reports whether a condition can stand under "if".
+func (p *Parser) fitsIf(v syntax.Value) bool {
+	var c terms.Condition
+	return p.canRead(func(trial *Parser) { c = trial.condition(v, ownPlan) }) && !lint.HasNegation(&c)
+}
+
+// canRead reports whether read finds no mistake. What it finds is not reported.
+func (p *Parser) canRead(read func(trial *Parser)) bool {
+	trial := *p
+	trial.Reader, trial.nesting = p.WithoutFindings(), 0
+	err := trial.Catch(func() { read(&trial) })
+	p.Work = trial.Work
+	return err == nil
 }
 
 // withinCure is for "within" in a claim that has no time limit.

@@ -19,6 +19,9 @@ var (
 
 	// conditionWords are words in the unknown keys of a step that mean "if".
 	conditionWords = []string{"if", "provided", "condition", "conditional", "depends", "requires"}
+
+	// negatingWords are words in such keys that reverse the condition.
+	negatingWords = []string{"not", "no", "never", "except", "without", "false"}
 )
 
 // rejectsGuessedConsent refuses a mapping that is a guess at {consented: CAPITAL}, and reports whether it was one.
@@ -45,12 +48,22 @@ func (p *Parser) consentCure(v syntax.Value) string {
 	return "use " + meant
 }
 
+// negatesCondition reports whether an unknown key of a step is like "if_not" or "unless".
+func negatesCondition(key string) bool {
+	isCondition := hasWordOf(key, conditionWords) || hasWordOf(key, []string{"when"})
+	return hasWordOf(key, []string{"unless", "ifnot", "notif", "whennot"}) || isCondition && hasWordOf(key, negatingWords)
+}
+
+// negationCure is the hint on such a key. It has nothing to paste, since "if" and "when" do different things.
+const negationCure = `"if" cannot be negated, so name what must hold instead; ` +
+	`to make the step wait until a condition is false, use "when" with "not: true"`
+
 // conditionKeyCure returns the hint on a key such as "provided", in a step that can have "if".
 func (p *Parser) conditionKeyCure(v syntax.Value) string {
 	if meant := p.meantConsent(v); meant != "" {
 		return "use if: " + meant
 	}
-	if v.Kind == syntax.Mapping {
+	if v.Kind == syntax.Mapping && p.fitsIf(v) {
 		return "use if: " + v.YAML()
 	}
 	return "use if: {consented: CAPITAL} to depend on a consent, or if: {plan: PLAN, is: STATE} to depend on a state"

@@ -63,6 +63,14 @@ func NewReader(file string) *Reader {
 	return &Reader{File: file, Meant: map[model.Position]Respelling{}, Broken: map[string]bool{}, reported: map[string]int{}}
 }
 
+// WithoutFindings returns a reader of the same file that has found nothing yet.
+func (p *Reader) WithoutFindings() *Reader {
+	r := *p
+	r.Problems, r.Warnings, r.Guesses, r.Respellings = nil, nil, nil, nil
+	r.Meant, r.Broken, r.reported = map[model.Position]Respelling{}, map[string]bool{}, map[string]int{}
+	return &r
+}
+
 // ReadingStopped is the value of the panic that ends the reading of a file. [parser.Parser.Catch] recovers it.
 type ReadingStopped struct{}
 

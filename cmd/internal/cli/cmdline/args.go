@@ -130,6 +130,23 @@ func CheckArguments(c *cli.Context) error {
 	case isWord && c.NArg() > 1 && !several:
 		return console.Usagef("%s: expected one %s, got %d", name, what, c.NArg())
 	}
+	return checkDash(c)
+}
+
+// outputFlags lists the flags that name a file or directory to write.
+var outputFlags = []string{"o", "out", "html", "junit", "trace", "csv", "keep", "examples", "data", "new-folder", "log-file"}
+
+// checkDash refuses an output named "-". Only a backup takes that name for standard output.
+func checkDash(c *cli.Context) error {
+	name := c.Command.Name
+	if name == "lesson" && slices.Contains(c.Args().Slice(), "-") {
+		return console.Usagef(`lesson: "-" does not stand for a stream here; specify a directory, such as ./-`)
+	}
+	for _, flag := range outputFlags {
+		if c.String(flag) == "-" && (name != "backup" || flag != "o") {
+			return console.Usagef(`%s: "-" does not stand for standard output here; specify a name, such as ./-`, name)
+		}
+	}
 	return nil
 }
 
