@@ -220,7 +220,11 @@ func DrawStep(seed int64, step *model.Step, index int) (at, after terms.Duration
 	if step.At != nil {
 		at = Draw(seed, *step.At, "at", strconv.Itoa(key.Index))
 	}
-	return at, Draw(seed, step.After, "after", strconv.Itoa(key.Line))
+	place := key.Index
+	if step.DrawsByLine {
+		place = key.Line
+	}
+	return at, Draw(seed, step.After, "after", strconv.Itoa(place))
 }
 
 // Hash returns a random number that depends only on the seed and the purpose: words that say what

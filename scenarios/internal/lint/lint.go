@@ -23,7 +23,6 @@ type Linter struct {
 	SomeCapitals func(syntax.Value) []string
 	StageNames   func(*model.Plan) []string
 	Voters       func(ids []string) []terms.Voter
-	LintStart    func()
 
 	settings map[string][]terms.Setting // by the id of a plan: what it sets, in its draft or by an amendment
 	proposed map[string]terms.Duration  // by the id of a plan: how long after the start the script can first propose it
@@ -82,13 +81,10 @@ func (p *Linter) Lint(f syntax.Value) {
 	p.lintScript(f.At("script").AsList())
 	p.lintExpectations(f.At("expect").AsList())
 	p.lintVetoed(f)
-	p.lintPlusTimes(f.At("script").AsList())
 	p.lintUnsettled(f.At("script").AsList())
-	p.lintRandomDelays(f.At("script").AsList())
 	p.lintOpenWithin(f)
 	p.lintEarlyWithin(f)
 	p.lintSeconds(f)
-	p.LintStart()
 	for _, v := range negatable(f) {
 		p.lintNegations(v)
 	}

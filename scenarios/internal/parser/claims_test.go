@@ -176,7 +176,6 @@ func TestLinesThatDoLessThanTheySay(t *testing.T) {
 		{"more: {requires: {bound: X, to: aid, not: true}}", "[north, south]", "north", "not all of"},
 		{"expect: [{plan: aid, is: X, within: 2d}]", "open", "adopted", "has no effect"},
 		{"{when: {plan: aid, is: open, within: 2d, not: X}, crash: un}", "false", "true", "has no effect"},
-		{"{when: aid, after: X, crash: un}", "1d..3d", "2d", "line number"},
 	} {
 		for _, form := range []string{c.doubtful, c.plain} {
 			part := strings.Replace(c.place, "X", form, 1)

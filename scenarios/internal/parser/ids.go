@@ -15,6 +15,7 @@ import (
 // scenarioID reads the key "scenario", or makes an id of the file's name.
 func (p *Parser) scenarioID(f syntax.Value) string {
 	if !f.Has("scenario") {
+		p.Scenario.Unnamed = !p.Origin.IsEarlier()
 		return idOfFile(p.File)
 	}
 	v := p.Need(f, "scenario", "the scenario id (the file name without .yaml)")

@@ -122,11 +122,11 @@ func (p *Parser) collect(v syntax.Value, index int) {
 		if t == nil {
 			t = p.newTerm(v.KeyOf(e))
 		} else if isRepeat := t.texts[len(t.texts)-1] == index; isRepeat && DiffersInSign(e.Key, t.name.Text) {
-			p.Reject(v.KeyOf(e), mergedNames, message.Quote(e.Key), message.Quote(t.name.Text))
+			p.Problem(e.Pos, v.KeyOf(e).Path, renamingCure(e.Key, t.name.Text), mergedNames, message.Quote(e.Key), message.Quote(t.name.Text))
 		} else if isRepeat {
 			p.Reject(v.KeyOf(e), "duplicate term %s; list it only once", message.Quote(e.Key))
 		}
-		p.warnOfOtherSign(v.KeyOf(e), t)
+		p.checkSign(v.KeyOf(e), t)
 		t.texts = append(t.texts, index)
 		if x := v.ValueOf(e); p.checkInferable(v, e.Key, x) {
 			t.values = append(t.values, x)

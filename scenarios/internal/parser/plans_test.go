@@ -8,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 const rivalDrafts = `scenario: rivals
@@ -147,15 +148,19 @@ func TestAStageCalledReplacedWins(t *testing.T) {
 	}
 }
 
-func TestATermCalledReplacesStaysValid(t *testing.T) {
-	s, err := scenarios.Parse("-", []byte(`format: 2
+func TestATermCalledReplacesStaysValidOnlyInStoredText(t *testing.T) {
+	src := []byte(`format: 2
 capitals: [north, south]
 procedure: {rule: unanimous, window: 5d}
 plans: {truce: {terms: {zone: 5}}, peace: {terms: {zone: 9}}}
 script:
   - {at: day 1, propose: peace, by: north}
   - {at: day 2, amend: peace, set: {replaces: truce}, by: south}
-`))
+`)
+	if _, err := scenarios.Parse("-", src); err == nil {
+		t.Error("the file was accepted")
+	}
+	s, err := scenarios.ParseFrom(model.StoredUpTo20, "-", src)
 	if err != nil {
 		t.Fatal(err)
 	}

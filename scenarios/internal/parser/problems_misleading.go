@@ -46,9 +46,6 @@ func (p *Parser) checkPlanKeysInSet(id string, set syntax.Value) {
 		switch {
 		case t == nil || lint.SetsTerm(plan.Draft.Terms, t.ID) || plan.Draft.LastsTerm == t.ID:
 		case key == "replaces" && p.Scenario.Plan(e.Value.Text) == nil: // it names no plan, so it is an ordinary term
-		case key == "replaces": // only a warning, because such a file was valid before plans had this key
-			p.Doubt(set.KeyOf(e), "%q is read as a new term, because amendments cannot change what a plan replaces; %s",
-				e.Key, p.howToChange(plan, key, e.Value))
 		case slices.Contains(syntax.KeysOf["procedure"], key):
 			p.Doubt(set.KeyOf(e), "%q is read as a new term, because amendments cannot change the procedure; rename the term, "+
 				"or set %q in the procedure", e.Key, key)
@@ -92,5 +89,33 @@ func (p *Parser) joint(s *model.Step, v syntax.Value) {
 			s.By[0])
 	default:
 		s.Others = &terms.Move{Verb: terms.VerbConsent, Plan: m.Plan}
+	}
+}
+
+// checkPlusTimes checks times such as +4d, which seem to count from another step or from a condition. Such a time is
+// misread if it comes before that of the step above. Of the others, the first gets a warning.
+func (p *Parser) checkPlusTimes(steps []syntax.Value) {
+	var above terms.Duration // the time of the last step that has one, after its cure
+	isLater, isTold := false, false
+	for i, s := range p.Scenario.Script {
+		isLater = isLater || s.When != nil
+		if s.At == nil || s.Pos.Round > 0 {
+			continue
+		}
+		at, meant := steps[i].At("at"), *s.At
+		switch {
+		case !isLater || !strings.HasPrefix(at.Text, "+"):
+		case s.When == nil && s.At.Max < above:
+			meant = model.Span{Min: above + s.At.Min, Max: above + s.At.Max}
+			hint := fmt.Sprintf("to measure from that step, use at: %s; to keep the time, use at: %s",
+				p.writeSpan(meant), strings.TrimSpace(strings.ReplaceAll(at.Text, "+", "")))
+			p.Mislead(at.Pos, at.Path, hint, "%s is measured from the start of the run, so this step runs before the one above it", at.Text)
+			isTold = true
+		case !isTold:
+			p.Warn(at, "%s is measured from the start of the run, despite the plus sign; "+
+				`remove the sign if that is intended, or use "when" and "after" to measure from a move`, at.Text)
+			isTold = true
+		}
+		above, isLater = meant.Min, isLater || s.At.Max > 0
 	}
 }

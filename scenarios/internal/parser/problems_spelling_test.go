@@ -66,7 +66,7 @@ script: [{at: 0h, propose: truce, by: isle}]
 			continue
 		}
 		doubts := slices.DeleteFunc(s.Warnings, func(w model.Problem) bool { return !w.Misread })
-		if (len(doubts) == 0) != (c.warning == "") || c.warning != "" && !strings.Contains(doubts[0].Text, c.warning) {
+		if (len(doubts) == 0) != (c.warning == "") || c.warning != "" && !strings.Contains(doubts[0].Text+doubts[0].Hint, c.warning) {
 			t.Errorf("%s: got the warnings %v, want %q", c.written, doubts, c.warning)
 		}
 		if meaning(t, src) != meaning(t, strings.Replace(file, c.old, c.same, 1)) {

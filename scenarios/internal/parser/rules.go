@@ -272,8 +272,8 @@ func (p *Parser) quorum(r *terms.Rule, v syntax.Value) {
 		r.N = p.Positive(v.WithText(rest, v.Pos)) + 1
 	default:
 		if p.share(r, v); err == nil && n == 1 && !strings.ContainsAny(rest, ".,") { // older files mean a share by it
-			p.Doubt(v, `%s is read as a share, so all members must vote; `+
-				`use "quorum: 100%%" if that is intended, or "quorum: 1" for one member`, message.Quote(v.Text))
+			p.Mislead(v.Pos, v.Path, `use "quorum: 100%" if that is intended, or "quorum: 1" for one member`,
+				"%s is read as a share, so all members must vote", message.Quote(v.Text))
 		}
 	}
 }

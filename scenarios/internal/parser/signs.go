@@ -49,13 +49,30 @@ func hasSign(name string) bool {
 	return name != "" && signedKey(name) != signedKey(syntax.IDFromName(name))
 }
 
-const mergedNames = "%s is read as %s, because symbols in names are ignored; to keep the names distinct, spell out the symbol, " +
-	`such as "plus" or "minus"`
+const mergedNames = "%s is read as %s, because symbols in names are ignored"
 
-// warnOfOtherSign warns if a word has found an inferred term only because its id lacks a sign.
-func (p *Parser) warnOfOtherSign(word syntax.Value, t *InferredTerm) {
-	if DiffersInSign(word.Text, t.name.Text) {
-		p.Doubt(word, mergedNames, message.Quote(word.Text), message.Quote(t.name.Text))
+var dashAsMinus = lazy.Compile(`[\p{Pd}−](\d|$| )`)
+
+// renamingCure says how to keep two names apart that differ only in signs.
+func renamingCure(word, name string) string {
+	for _, signed := range []string{word, name} {
+		spelled := dashAsMinus().ReplaceAllString(strings.ReplaceAll(signed, "+", " plus "), " minus ${1}")
+		if !shareID(spelled, signed) {
+			return fmt.Sprintf("to keep the names distinct, write %s as %s throughout the file",
+				message.Quote(signed), message.Quote(strings.Join(strings.Fields(spelled), " ")))
+		}
+	}
+	return "to keep the names distinct, spell out the symbol"
+}
+
+func signCure(word, name string) string {
+	return renamingCure(word, name) + "; if they are the same, use " + message.Quote(name)
+}
+
+// checkSign checks whether a word has found an inferred term only because its id lacks a sign.
+func (p *Parser) checkSign(word syntax.Value, t *InferredTerm) {
+	if name := t.name.Text; DiffersInSign(word.Text, name) {
+		p.Mislead(word.Pos, word.Path, signCure(word.Text, name), mergedNames, message.Quote(word.Text), message.Quote(name))
 	}
 }
 
@@ -65,8 +82,8 @@ func (p *Parser) noteOtherSign(word syntax.Value, id string) {
 	if p.derived[nameKey(word.Text)] == id || !DiffersInSign(word.Text, name) || len(p.merges) == syntax.MaxProblems {
 		return
 	}
-	warning := p.NewProblem(word.Pos, word.Path, "", fmt.Sprintf(mergedNames, message.Quote(word.Text), message.Quote(name)))
-	warning.Misread = true
+	warning := p.NewProblem(word.Pos, word.Path, signCure(word.Text, name), fmt.Sprintf(mergedNames, message.Quote(word.Text), message.Quote(name)))
+	warning.Misread, warning.Detail.Misleads = true, true
 	p.merges = append(p.merges, warning)
 }
 

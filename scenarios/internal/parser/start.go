@@ -2,12 +2,14 @@ package parser
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
 // This file is about the calendar dates of a scenario that has no key "start".
@@ -67,12 +69,28 @@ func (p *Parser) offerStart() string {
 	return fmt.Sprintf(`to begin on the first date in the script, add "start: %s" at the top level`, day)
 }
 
-// lintStart warns if the default start is probably not what the author meant.
-func (p *Parser) lintStart() {
+// checkStart warns if the default start is probably not what the author meant. If other times count from that
+// start, the file is misread.
+func (p *Parser) checkStart() {
 	if !p.lacksStart() {
 		return
 	}
-	days := int64(p.firstDate.at.Sub(p.Scenario.Start) / terms.Day)
-	p.Doubt(p.firstDate.written, `the file has no "start", so day 1 is %s and this date is %d days later; %s`,
-		defaultStart, days, p.offerStart())
+	date, since := p.firstDate.written, p.firstDate.at.Sub(p.Scenario.Start)
+	problem := fmt.Sprintf(`the file has no "start", so day 1 is %s and this date is %d days later`, defaultStart, int64(since/terms.Day))
+	if !p.countsFromStart(since) {
+		p.Doubt(date, "%s; %s", problem, p.offerStart())
+		return
+	}
+	hint := fmt.Sprintf(`%s; to keep day 1, add "start: %s"`, p.offerStart(), defaultStart)
+	p.Mislead(date.Pos, date.Path, hint, "%s, while other times count from day 1", problem)
+}
+
+// countsFromStart reports whether a step runs before the first date, or a step or an expectation has a time that is no date.
+func (p *Parser) countsFromStart(firstDate terms.Duration) bool {
+	isEarlier := func(s model.Step) bool { return s.At != nil && s.At.Min < firstDate }
+	isRelative := func(at *syntax.Node) bool { return at != nil && NotationOf(at.Text) != model.AsDate }
+	hasRelative := func(x syntax.Value) bool { return isRelative(x.Field("at")) || isRelative(x.Field("within")) }
+	file := syntax.Value{Node: p.written}
+	parts := slices.Concat(file.At("script").AsList(), file.At("expect").AsList())
+	return slices.ContainsFunc(p.Scenario.Script, isEarlier) || slices.ContainsFunc(parts, hasRelative)
 }

@@ -167,7 +167,7 @@ func (p *Parser) options(t *terms.Term, v syntax.Value) {
 func (p *Parser) findTerm(v syntax.Value) *terms.Term {
 	if t := p.Inference.Find(p.Word(v)); t != nil {
 		if v.Text != t.ID {
-			p.warnOfOtherSign(v, t)
+			p.checkSign(v, t)
 		}
 		return &t.Term
 	}

@@ -115,8 +115,8 @@ func (p *Parser) date(v syntax.Value) (at terms.Instant, isDay bool) {
 	if err != nil {
 		p.Reject(v, "%v", err)
 	} else if spelling.FromTo(v.Text) {
-		p.DoubtNotation(v, `the end of %s is read as a UTC offset, giving %s; `+
-			`use a single time instead of a range, or put "UTC" before the offset`, message.Quote(v.Text), p.local(at))
+		p.Mislead(v.Pos, v.Path, `use a single time instead of a range, or put "UTC" before the offset`,
+			"the end of %s is read as a UTC offset, giving %s", message.Quote(v.Text), p.local(at))
 	}
 	p.noteSeconds(terms.Duration(at.Time().Second()))
 	return at, isDay

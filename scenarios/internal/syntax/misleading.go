@@ -16,7 +16,11 @@ func (p *Reader) Mislead(pos model.Position, path, hint, format string, args ...
 }
 
 // RefuseMisleading makes mistakes of those warnings under format 2. Some are found before the format is known.
+// Text that an earlier release has stored keeps the warnings, since nobody can correct it.
 func (p *Reader) RefuseMisleading() {
+	if p.Origin.IsEarlier() {
+		return
+	}
 	for _, w := range p.Warnings {
 		if p.Format2 && w.Detail.Misleads {
 			p.Problem(w.Pos, w.Path, w.Hint, "%s", w.Text)

@@ -132,7 +132,7 @@ func (p *Reader) Stop(pos model.Position, hint, format string, args ...any) {
 }
 
 // AddWork counts the work that a part of the file causes. It ends the reading if the work is too
-// much. A short file can cause much work: an alias, a group or a rule can stand for many others.
+// much. A short file can cause much work: an alias, a repeat, a group or a rule can stand for many others.
 func (p *Reader) AddWork(at model.Position, work int) {
 	if p.Work += work; p.Work <= maxWork {
 		return
@@ -140,7 +140,7 @@ func (p *Reader) AddWork(at model.Position, work int) {
 	if p.Linting { // the file is valid, so only some warnings are missing
 		panic(ReadingStopped{})
 	}
-	p.Stop(at, "", "the file is too complex to read; use fewer aliases, groups and rules, or make the scenario smaller")
+	p.Stop(at, "", "the file is too complex to read; use fewer aliases, repeats, groups and rules, or make the scenario smaller")
 }
 
 // NewProblem returns a problem, with the name of the file and the line at this position. The

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/scenarios/internal/parser"
 	"github.com/parley-sim/parley/scenarios/internal/testutil"
 )
 
@@ -17,13 +18,15 @@ func TestAValueThatLosesItsEnd(t *testing.T) {
 	}
 }
 
-func TestAHashThatCutsAValueIsWarnedOf(t *testing.T) {
-	for _, written := range []string{"x:\n      - Gate #4", "x: The road\n        to gate #4", "- Open gate  #4", "x: The road to gate\n        #4"} {
-		for _, line := range []string{"", testutil.Format2} {
-			file := strings.Replace(testutil.ShortFile, "{terms: {buffer: 20 km, monitors: UN}}", "\n    terms:\n      "+written, 1) + line
-			if s := testutil.ParseAfterHints(t, file); len(s.Warnings) != 1 || !strings.Contains(s.Warnings[0].Text, ` #4"`) {
-				t.Errorf("%q: got the warnings %v", written, s.Warnings)
-			}
+func TestAHashThatCutsAValueIsRefusedOrWarnedOf(t *testing.T) {
+	for written, isRefused := range map[string]bool{"x:\n      - Gate #4": true, "x: The road\n        to gate #4": true,
+		"- Open gate  #4": true, "x: The road to gate\n        #4": false} {
+		file := strings.Replace(testutil.ShortFile, "{terms: {buffer: 20 km, monitors: UN}}", "\n    terms:\n      "+written, 1)
+		if s := testutil.ParseAfterHints(t, file+"format: 1\n"); len(s.Warnings) != 1 || !strings.Contains(s.Warnings[0].String(), ` #4"`) {
+			t.Errorf("%q: got the warnings %v", written, s.Warnings)
+		}
+		if _, err := parser.Parse("-", []byte(file+testutil.Format2)); (err != nil) != isRefused {
+			t.Errorf("%q: got the error %v", written, err)
 		}
 	}
 }

@@ -107,6 +107,8 @@ type Node struct {
 	Quoted  bool    // the scalar is written in quotes
 	Named   bool    // it has an anchor, such as &north
 	Cut     string  // a comment that looks like the rest of the scalar, such as " #4"
+
+	CutAtNumber bool // that comment is on the same line, and begins with a digit
 }
 
 // Entry is a key of a mapping or an item of a list, with its value.

@@ -17,7 +17,7 @@ import (
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
-// talks has what a typed step can upset: delays that are drawn by line, a fallback, policies, and an expectation that sets the horizon.
+// talks has what a typed step can upset: random delays, a fallback, policies, and an expectation that sets the horizon.
 const talks = `format: 2
 %s
 capitals: {north: {}, south: {policy: {replies_in: 1s..2d, red_lines: [{buffer: 20 km}]}}, isle: {}, hill: {policy: consent}}

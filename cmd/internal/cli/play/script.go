@@ -123,7 +123,7 @@ func (s *Script) edit(edits []edit.Edit) (_ *model.Scenario, err error) {
 	return scenarios.Parse(s.Keep, []byte(s.Kept))
 }
 
-// pinnedTimes keeps the random times of steps that have moved, since those are drawn by a step's index and line.
+// pinnedTimes keeps the random times of steps that have moved, since those are drawn by a step's index.
 func (s *Script) pinnedTimes(kept *model.Scenario) (edits []edit.Edit) {
 	pin := func(step int, key, value string) {
 		edits = append(edits, edit.Edit{Path: []string{"script", strconv.Itoa(step), key}, Values: []string{value}, Alone: true})
@@ -132,7 +132,7 @@ func (s *Script) pinnedTimes(kept *model.Scenario) (edits []edit.Edit) {
 	for i := range kept.Script {
 		at, after := policy.DrawStep(s.Seed, &s.Played.Script[i], i)
 		if !slices.ContainsFunc(s.Played.Added, func(a model.Added) bool { return a.Index == i }) {
-			at, after = policy.DrawStep(s.Seed, &s.Own.Script[own], own) // a typed plan has moved its line in Played, too
+			at, after = policy.DrawStep(s.Seed, &s.Own.Script[own], own)
 			own++
 		}
 		keptAt, keptAfter := policy.DrawStep(s.Seed, &kept.Script[i], i)

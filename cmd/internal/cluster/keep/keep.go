@@ -59,11 +59,11 @@ func rewritten(file []byte, r *sim.Report, scope Scope) (string, error) {
 	}
 	for i, step := range s.Script {
 		at, after := policy.DrawStep(r.Seed, &step, i)
-		if step.At != nil && step.KeyAt(i).Index != i { // an added step has moved it
+		isMoved := step.KeyAt(i).Index != i // by an added step
+		if isMoved && step.At != nil {
 			edits = append(edits, edit.Edit{Path: []string{"script", strconv.Itoa(i), "at"}, Values: []string{at.String()}})
 		}
-		// Such a delay is drawn by the step's line in the file, which may change.
-		if step.After.Max > step.After.Min {
+		if isMoved && step.After.Max > step.After.Min || step.DrawsByLine {
 			edits = append(edits, edit.Edit{Path: []string{"script", strconv.Itoa(i), "after"}, Values: []string{after.String()}})
 		}
 	}

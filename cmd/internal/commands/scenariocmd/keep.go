@@ -59,16 +59,11 @@ func scriptToKeep(ctx context.Context, e *console.Env, name string, s *inputs.So
 		return "", nil
 	}
 	for _, scope := range []keep.Scope{keep.Programs, keep.SameInstants, keep.Everybody} {
-		text, err := keep.Scenario(s.Named(), r, scope)
-		if err != nil {
-			continue
+		text := reproducing(ctx, e, s.Named(), r, scope)
+		if text == "" && s.Unnamed { // with an id, other messages can get lost
+			text = reproducing(ctx, e, s.Text, r, scope)
 		}
-		kept, err := scenarios.Parse(name, []byte(text))
-		if err != nil {
-			continue
-		}
-		again := e.Pool.Play(ctx, &worker.Job{Scenario: kept, On: sim.Backend(r.On), Brief: true})
-		if again.Err != nil || again.Report.RecordHash != r.RecordHash {
+		if text == "" {
 			continue
 		}
 		if scope == keep.Everybody {
@@ -79,4 +74,21 @@ func scriptToKeep(ctx context.Context, e *console.Env, name string, s *inputs.So
 	e.PrintErr("%s contains the program's moves, but does not reproduce the record.\n"+
 		"This happens when several capitals move at the same instant. Set their replies_in to a range such as 1h..2h.", name)
 	return "", console.Exit(sim.StatusUnknown)
+}
+
+// reproducing returns a file with the moves of a scope as steps, or "" if that does not give the record of the run.
+func reproducing(ctx context.Context, e *console.Env, file []byte, r *sim.Report, scope keep.Scope) string {
+	text, err := keep.Scenario(file, r, scope)
+	if err != nil {
+		return ""
+	}
+	kept, err := scenarios.Parse(r.Scenario.File, []byte(text))
+	if err != nil {
+		return ""
+	}
+	again := e.Pool.Play(ctx, &worker.Job{Scenario: kept, On: sim.Backend(r.On), Brief: true})
+	if again.Err != nil || again.Report.RecordHash != r.RecordHash {
+		return ""
+	}
+	return text
 }
