@@ -39,11 +39,14 @@ var (
 // refusedFormat marks a reply or a receipt that leads to ErrMustUpgrade. It is never in the record.
 const refusedFormat terms.Refusal = "must-upgrade"
 
+// newestFormat returns the highest format that this program reads, of those that the cluster can have.
+func (n *Node) newestFormat() int { return max(format.NewestMove, n.fsm.Format()) }
+
 // commonFormat returns the highest format that new entries may have: the lowest that a member reads.
 // But a format that is in the record stays, because a member that goes back then is cut off anyway.
 func (n *Node) commonFormat() int {
-	common := format.Newest
-	for _, id := range n.membersBelow(format.Newest) {
+	common := n.newestFormat()
+	for _, id := range n.membersBelow(n.newestFormat()) {
 		reads, _ := n.cfg.Programs.Reads(id)
 		common = min(common, reads)
 	}
@@ -77,7 +80,7 @@ func (n *Node) membersBelow(needed int) []string {
 // notUpgraded returns the members that may need an upgrade. It leaves out those of a new cluster that
 // have only not started yet.
 func (n *Node) notUpgraded() []string {
-	return slices.DeleteFunc(n.membersBelow(format.Newest), func(id string) bool {
+	return slices.DeleteFunc(n.membersBelow(n.newestFormat()), func(id string) bool {
 		_, seen := n.cfg.Programs.Reads(id)
 		return !seen
 	})
@@ -92,7 +95,7 @@ func (n *Node) refreshFormats(ctx context.Context) {
 
 // awaitUpgrades calls refreshFormats as long as some member is not known to read the newest format.
 func (n *Node) awaitUpgrades(ctx context.Context) {
-	if len(n.membersBelow(format.Newest)) > 0 {
+	if len(n.membersBelow(n.newestFormat())) > 0 {
 		n.refreshFormats(ctx)
 	}
 }

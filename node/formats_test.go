@@ -74,12 +74,12 @@ func TestTheCommonFormatFollowsTheMembersUntilItIsRecorded(t *testing.T) {
 			reads, want int
 			move        terms.Move
 		}{
-			{format.Newest, format.Newest, statement("all are upgraded")},
+			{format.NewestMove, format.NewestMove, statement("all are upgraded")},
 			{format.Vouching, format.Vouching, statement("c goes back before a replacement")},
 			{format.Replacing, format.Replacing, statement("all can read a replacement")},
-			{format.Newest, format.Newest, replacement},
+			{format.NewestMove, format.NewestMove, replacement},
 			{format.Vouching, format.Replacing, statement("c goes back after it")},
-			{format.Newest, format.Newest, terms.Move{Verb: terms.VerbExpel, Against: "c", Seating: &terms.Seating{}}},
+			{format.NewestMove, format.NewestMove, terms.Move{Verb: terms.VerbExpel, Against: "c", Seating: &terms.Seating{}}},
 			{format.Replacing, format.Seating, statement("c goes back after a seating that is not carried")},
 		} {
 			programs["a"].reads.Store("c", step.reads)

@@ -109,7 +109,7 @@ func (w *world) extend(p *plan, atEnd bool) bool {
 		for _, c := range b.Members {
 			if !a.isOut(c, denounced, excluded) {
 				consents, a.proposed = true, cmp.Or(a.proposed, w.longestDuration(p))
-				if !w.left[c] {
+				if !w.isAway(c) {
 					a.answers[c] = cmp.Or(a.answers[c], terms.Consent)
 				}
 			}

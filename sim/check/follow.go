@@ -76,7 +76,7 @@ func (w *world) addSilentConsents(p *plan) {
 	for _, m := range s.Members {
 		_, said := p.said[m]
 		_, vetoed := p.vetoes[m]
-		if s.Silence == terms.SilenceConsent && !said && !vetoed && !w.left[m] {
+		if s.Silence == terms.SilenceConsent && !said && !vetoed && !w.isAway(m) {
 			p.said[m] = position{Position: terms.Consent}
 		}
 	}

@@ -39,7 +39,7 @@ func (w *world) renew(p *plan, atEnd bool) bool {
 			switch answer := a.answers[c]; {
 			case answer == terms.Consent && named(c) < end, answer == terms.Absent && end > agreed:
 				return terms.Object
-			case answer == terms.Absent && !w.left[c]:
+			case answer == terms.Absent && !w.isAway(c):
 				return terms.Consent
 			}
 			return a.answers[c]

@@ -15,6 +15,7 @@ type vote struct {
 	members  []string // the capitals whose positions the rule counts
 	asked    []string // the members, and those who are asked only because a term is reserved to them
 	reserved []string // the capitals that must consent because a term is reserved to them
+	awaited  []string // the capitals for which the vote waits even if they are away
 
 	// position returns the position of a capital, or Absent if the capital has none that counts.
 	position func(capital string) terms.Position
@@ -112,8 +113,11 @@ func (v *vote) meetsQuorums(r terms.Rule) bool {
 // canAnswer reports whether a capital has no position that counts, and can still take one before
 // the vote closes.
 func (v *vote) canAnswer(c string) bool {
-	return v.open && v.position(c) == terms.Absent && !v.world.left[c]
+	return v.open && v.position(c) == terms.Absent && v.waitsFor(c)
 }
+
+// waitsFor reports whether the vote waits for a capital that has no position.
+func (v *vote) waitsFor(c string) bool { return !v.world.isAway(c) || slices.Contains(v.awaited, c) }
 
 // count returns how many members have the position p.
 func (v *vote) count(p terms.Position) (n int) {
@@ -224,7 +228,7 @@ func (v vote) outcome() terms.Outcome {
 // waitForLeft is false, capitals that have left the conference need no position.
 func (v *vote) allAnswered(waitForLeft bool) bool {
 	return !slices.ContainsFunc(v.asked, func(c string) bool {
-		return v.position(c) == terms.Absent && (waitForLeft || !v.world.left[c])
+		return v.position(c) == terms.Absent && (waitForLeft || v.waitsFor(c))
 	})
 }
 
