@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
@@ -40,7 +41,7 @@ script:
 			text += fmt.Sprintf("  - {at: %dh, %s}\n", hour, step)
 		}
 	}
-	s, err := scenarios.Parse("drawn.yaml", []byte(text))
+	s, err := scenarios.Parse("drawn.yaml", edit.WithEarlierFormat([]byte(text)))
 	if err != nil {
 		tb.Fatalf("%v\n%s", err, text)
 	}
@@ -156,7 +157,7 @@ script:
 
 func playText(t *testing.T, text string) *sim.Report {
 	t.Helper()
-	s, err := scenarios.Parse("drawn.yaml", []byte(text))
+	s, err := scenarios.Parse("drawn.yaml", edit.WithEarlierFormat([]byte(text)))
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}
@@ -169,7 +170,7 @@ func playText(t *testing.T, text string) *sim.Report {
 
 func parseText(tb testing.TB, text string) *model.Scenario {
 	tb.Helper()
-	s, err := scenarios.Parse("talks.yaml", []byte(text))
+	s, err := scenarios.Parse("talks.yaml", edit.WithEarlierFormat([]byte(text)))
 	if err != nil {
 		tb.Fatalf("%v\n%s", err, text)
 	}

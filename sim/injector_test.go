@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
@@ -25,7 +26,7 @@ plans:
 // playHeld plays five capitals with a script, and fails the test if an expectation does not hold.
 func playHeld(t *testing.T, rest string, seed int64) *sim.Report {
 	t.Helper()
-	s, err := scenarios.Parse("five.yaml", []byte(fiveCapitals+rest))
+	s, err := scenarios.Parse("five.yaml", edit.WithEarlierFormat([]byte(fiveCapitals+rest)))
 	if err != nil {
 		t.Fatal(err)
 	}

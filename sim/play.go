@@ -78,10 +78,14 @@ func runInTurn(ctx context.Context, o bubble.Options, f func()) error {
 // If ctx ends, Play stops playing or waiting, and returns the error of ctx. No process and no folder of
 // a cluster is left when it returns. If Play returns an error, the outcome is unknown.
 //
-// Get the scenario from [scenarios.Parse]. Play returns an error for one that lacks what a run needs.
+// Get the scenario from [scenarios.Parse]. Play returns an error for one that lacks what a run needs,
+// and for one that [CheckFormat] refuses.
 func Play(ctx context.Context, s *model.Scenario, o Options) (*Report, error) {
 	if err := checkComplete(s, o.On); err != nil {
 		return nil, fmt.Errorf("the scenario is incomplete: %w; use scenarios.Parse to get a complete one", err)
+	}
+	if s.Format1 != nil {
+		return playChecked(ctx, s, o)
 	}
 	seed := s.Seed
 	if o.Seed != nil {

@@ -136,7 +136,7 @@ func writeTwoForms(seed uint64) *twoForms {
 
 func playForm(t *testing.T, text string) *sim.Report {
 	t.Helper()
-	s, err := scenarios.Parse("river talks.yaml", []byte(text))
+	s, err := scenarios.Parse("river talks.yaml", edit.WithEarlierFormat([]byte(text)))
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}
@@ -192,7 +192,7 @@ func TestAnEditMeansTheSameInBothForms(t *testing.T) {
 		var meant [2][]any
 		for i, form := range []string{w.short.String(), w.long.String()} {
 			var err error
-			if texts[i], err = edit.Locate("-", []byte(form)).Edited(change); err != nil {
+			if texts[i], err = edit.Locate("-", edit.WithEarlierFormat([]byte(form))).Edited(change); err != nil {
 				t.Fatalf("seed %d, %q: %v\n%s", seed, x, err, form)
 			}
 			r := playForm(t, texts[i])

@@ -11,6 +11,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/check"
@@ -23,7 +24,7 @@ func readScenario(t testing.TB, file string) *model.Scenario {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := scenarios.Parse(file, src)
+	s, err := scenarios.Parse(file, edit.WithEarlierFormat(src))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,7 +105,7 @@ procedures:
   vote: {stages: [{name: vote, rule: {yes: 3}, window: 3d}]}
 plans: {deal: {title: The deal, terms: {x: true, y: red}}}
 ` + script
-	s, err := scenarios.Parse("inline.yaml", []byte(src))
+	s, err := scenarios.Parse("inline.yaml", edit.WithEarlierFormat([]byte(src)))
 	if err != nil {
 		t.Fatal(err)
 	}

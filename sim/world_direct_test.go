@@ -15,6 +15,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
@@ -187,7 +188,7 @@ func TestDirectRandomScenarios(t *testing.T) {
 		if withFaults {
 			src = drawFaults(t, src)
 		}
-		s, err := scenarios.Parse("random.yaml", []byte(src))
+		s, err := scenarios.Parse("random.yaml", edit.WithEarlierFormat([]byte(src)))
 		if err != nil {
 			t.Fatalf("the random scenario has an error: %v\n%s", err, src)
 		}

@@ -1,3 +1,4 @@
+format: 2
 scenario: aceh-2005
 title: "Aceh 2005: weapons in exchange for withdrawals, in four rounds"
 about: |
@@ -9,7 +10,6 @@ sources:
   - Aceh Monitoring Mission, September 2005 to December 2006
 start: 2005-08-15
 horizon: 150d
-answers_wait: true
 capitals:
   jakarta: {role: belligerent}
   gam: {name: Free Aceh Movement, role: belligerent}

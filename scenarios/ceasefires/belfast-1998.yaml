@@ -1,3 +1,4 @@
+format: 2
 scenario: belfast-1998
 title: "Northern Ireland 1998: two referendums, and weapons given up years late"
 about: |
@@ -12,7 +13,6 @@ sources:
   - Reports of the Independent International Commission on Decommissioning, 26 September 2005 and 4 July 2011
 start: 1998-04-10
 horizon: 4400d
-answers_wait: true
 capitals:
   london:
   dublin:

@@ -1,3 +1,4 @@
+format: 2
 scenario: colombia-2016
 title: "Colombia 2016: voters reject one agreement, Congress approves the next"
 about: |
@@ -10,7 +11,6 @@ sources:
   - United Nations Mission in Colombia, certificate on the weapons, 26 June 2017
 start: 2016-09-26
 horizon: 280d
-answers_wait: true
 capitals:
   bogota: {name: Government of Colombia, role: belligerent}
   farc: {name: FARC, role: belligerent}

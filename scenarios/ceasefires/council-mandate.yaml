@@ -1,3 +1,4 @@
+format: 2
 scenario: council-mandate
 title: "Golan 1974: a six-month mandate is renewed"
 about: |
@@ -9,7 +10,6 @@ sources:
   - Resolution 363 of 29 November 1974, adopted in the same way
 start: 1974-05-31
 horizon: 250d
-answers_wait: true
 capitals:
   beijing:
   london:

@@ -1,3 +1,4 @@
+format: 2
 scenario: gaza-pause-2023
 title: "Gaza 2023: a four-day humanitarian pause, renewed twice"
 about: |
@@ -8,7 +9,6 @@ sources:
   - Statements of the mediators in Doha, 22, 27 and 30 November and 1 December 2023
 start: 2023-11-22
 horizon: 12d
-answers_wait: true
 capitals:
   israel: {role: belligerent}
   hamas: {role: belligerent}

@@ -1,3 +1,4 @@
+format: 2
 scenario: gaza-phases-2025
 title: "Gaza 2025: hostages exchanged for prisoners, and no second phase"
 about: |
@@ -9,7 +10,6 @@ sources:
   - Reports on the exchanges of 19 January and of 22 to 27 February 2025
 start: 2025-01-17
 horizon: 50d
-answers_wait: true
 capitals:
   israel: {role: belligerent}
   hamas: {role: belligerent}

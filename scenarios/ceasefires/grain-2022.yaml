@@ -1,3 +1,4 @@
+format: 2
 scenario: grain-2022
 title: "Black Sea 2022: a 120-day grain deal that renews automatically"
 about: |
@@ -16,7 +17,6 @@ sources:
 zone: "+03:00"
 start: 2022-07-22
 horizon: 2023-08-31
-answers_wait: true
 capitals:
   kyiv: {role: belligerent}
   moscow: {role: belligerent}

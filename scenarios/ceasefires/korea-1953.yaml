@@ -1,3 +1,4 @@
+format: 2
 scenario: korea-1953
 title: "Korea 1953: an open-ended armistice that one party did not sign"
 about: |
@@ -9,7 +10,6 @@ sources:
   - Geneva Conference on Korea, 26 April to 15 June 1954
 start: 1953-07-27T01:00:00Z # ten in the morning at Panmunjom
 horizon: 340d
-answers_wait: true
 capitals:
   un-command: {name: United Nations Command, role: belligerent}
   pyongyang: {role: belligerent}

@@ -1,3 +1,4 @@
+format: 2
 scenario: minsk-2015
 title: "Donbas 2015: the thirteen Minsk measures, and which comes first"
 about: |
@@ -14,7 +15,6 @@ sources:
 zone: "+02:00"
 start: 2015-02-12
 horizon: 2022-02-28
-answers_wait: true
 capitals:
   kyiv:
   moscow:

@@ -1,3 +1,4 @@
+format: 2
 scenario: syria-2016
 title: "Syria 2016: a cessation of hostilities with a noon deadline to join"
 about: |
@@ -12,7 +13,6 @@ sources:
   - Security Council resolution 2268 of 26 February 2016
 start: 2016-02-22
 horizon: 20d
-answers_wait: true
 capitals:
   moscow: {role: guarantor}
   washington: {role: guarantor}

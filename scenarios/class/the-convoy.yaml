@@ -1,3 +1,4 @@
+format: 2
 scenario: the-convoy
 title: Who sends ships to the island?
 about: |

@@ -1,3 +1,4 @@
+format: 2
 scenario: the-council
 title: A mission to Saltmarsh
 about: |

@@ -1,3 +1,4 @@
+format: 2
 scenario: the-dam
 title: Two states, one river and one number
 about: |

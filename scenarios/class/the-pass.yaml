@@ -1,3 +1,4 @@
+format: 2
 scenario: the-pass
 title: A ceasefire that somebody can break
 about: |

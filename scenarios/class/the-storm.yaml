@@ -1,3 +1,4 @@
+format: 2
 scenario: the-storm
 title: Five ports vote in a storm
 about: |

@@ -1,3 +1,4 @@
+format: 2
 scenario: the-strait-exercise
 title: Three states share a strait
 about: |

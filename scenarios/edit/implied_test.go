@@ -75,7 +75,7 @@ func TestAnEditWritesOutOnlyWhatItMust(t *testing.T) {
 
 func TestAnEditKeepsWhatTheTextImplied(t *testing.T) {
 	for _, x := range [][3]string{ // a file, an edit, and the meaning afterwards
-		{"seed: 1", "script 0={at: 0h, propose: p, by: a}", "format: 1 | script: [{propose: p, by: a}]"},
+		{"seed: 1", "script 0={at: 0h, propose: p, by: a}", "script: [{propose: p, by: a}]"},
 		{testutil.OlderScript + "{propose: p, by: b}]", "script 0",
 			"procedure: {rule: majority} | plans: {p: {}} | script: [{at: 1min, propose: p, by: b}]"},
 		{"script: [crash: a, &x {crash: b}, *x]", "script 0", "script: [{at: 1min, crash: b}, {at: 2min, crash: b}]"},

@@ -35,7 +35,7 @@ func TestValuesGiveTheKind(t *testing.T) {
 		for v := range strings.SplitSeq(values, "|") {
 			texts = append(texts, "{x: "+v+"}")
 		}
-		file := testutil.FileWithPlans(texts...)
+		file := testutil.FileWithPlans(texts...) + testutil.Format1
 		s := testutil.ParseAfterHints(t, file)
 		if got := spelling.WriteDeclaration(s.Charter.Terms); got != "{x: {"+want+"}}" {
 			t.Errorf("%s: got %s, want %s", values, got, want)

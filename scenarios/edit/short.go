@@ -210,7 +210,7 @@ func (l *Places) ruleAndVeto(rule Edit, long []string) []Edit {
 		}
 	}
 	if !l.node(stage...).HasKey("decides") {
-		veto.Key, veto.Values = "decides", []string{string((*l.parsed)().DecidesWithVeto())}
+		veto.Key, veto.Values = "decides", []string{string((*l.parsed)().Defaults.DecidesWithVeto)}
 	}
 	return []Edit{rule, veto}
 }

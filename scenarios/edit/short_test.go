@@ -24,7 +24,7 @@ func TestAnEditWritesNoMoreThanItMust(t *testing.T) {
 		{testutil.FileWithPlans("[A b, A b!]", "[C d]"), "plans p1 terms a-b-2", "true", `[C d, "A b!"]`},
 		{testutil.FileWithPlans("[A b]", "{x: 1 km}"), "plans p0 terms x", "1", "{A b: true, x: 1 km}"},
 	} {
-		got, err := edit.Locate("", []byte(x[0])).Edited(edit.Edit{Path: strings.Fields(x[1]), Values: []string{x[2]}})
+		got, err := edit.Locate("", []byte(x[0]+testutil.Format1)).Edited(edit.Edit{Path: strings.Fields(x[1]), Values: []string{x[2]}})
 		if err != nil || !strings.Contains(got, x[3]) {
 			t.Errorf("%s: want %s, got %v:\n%s", x[1], x[3], err, got)
 		}

@@ -41,6 +41,9 @@ const (
 // so that traces, pages and kept files have them too. If the scenario has added steps, origin is as for [ParseWith].
 func WithVote(own *model.Scenario, src []byte, origin string, vote Vote) (*ChangedVote, error) {
 	v := &variant{origin: own.Origin, file: own.File}
+	if own.Origin.IsEarlier() {
+		src = WithEarlierFormat(src)
+	}
 	v.read(string(src)) // a scenario with added steps no longer has the expectations of its text
 	if v.err != nil {
 		return nil, v.err

@@ -1,8 +1,8 @@
+format: 2
 scenario: lost-veto
 title: A veto is lost in a network partition
 about: Silence counts as consent, and Moscow's veto cannot reach the log in time. All moves are invented.
 sources: ["None: the talks are invented."]
-answers_wait: true # if a fault delays the proposal, the votes wait for it
 capitals: [london, kyiv, moscow]
 procedures:
   talks:

@@ -23,9 +23,6 @@ func toldOf(t *testing.T, file string) (outcomes, warnings string) {
 	r := reporttest.PlayWritten(t, file, false)
 	run := &report.Run{Scenario: r.Scenario, Report: r}
 	all, _ := report.Warnings(run, []byte(file))
-	if w := report.OldDefault(t.Context(), run, []byte(file)); w != nil {
-		all = append(all, *w)
-	}
 	for _, v := range r.Plans {
 		if v.Version > 0 {
 			outcomes += string(v.Outcome) + " "
@@ -43,24 +40,21 @@ func TestEachStepIsAccountedFor(t *testing.T) {
 		amended   = "at: 2d, amend: truce, set: {buffer: 10 km}, by: isle; "
 		both      = "at: 3d, consent: truce, by: [north, south]"
 		fallback  = "when: {plan: truce, is: failed}, propose: pause, by: isle"
-		oldOne    = "\n3: because this file uses the older format's defaults, "
 	)
 	for name, x := range map[string]struct{ procedure, steps, rest, old, now string }{ // patterns; no "now": the same as "old"
 		"an amendment after the last answer": {veto, "at: 1h, consent: truce, by: north; at: 1d, veto: truce, by: south; " + amended + both, "",
-			"vetoed\n8: .*fails-at-deadline.*\n9: .*North and South.*" + oldOne + ".*instead of adopted.*format: 2.*", "adopted"},
+			"vetoed\n8: .*fails-at-deadline.*\n9: .*North and South.*", "adopted"},
 		"a long vote": {"rule: majority, veto: south, window: 45d", "at: 1d, consent: truce, by: south", "",
-			"open\n2: .*horizon .30d.*horizon: 46d.*" + oldOne + ".*", "adopted"},
+			"open\n2: .*horizon .30d.*horizon: 46d.*", "adopted"},
 		"a written horizon": {all, "at: 1d, say: Wait, by: south", "horizon: 3d\n", "open\n2: .*horizon .3d.*", ""},
 		"ten years at most": {"rule: unanimous, window: 11y", "at: 1d, say: Wait, by: south", "", "open\n2: .*30d.*", "open\n2: .*3652d.*"},
 		"a long delay":      {all, both + "; when: truce, after: 40d, say: Good, by: isle", "", "adopted\n7: .*never ran.*horizon.*", "adopted"},
 		"a delayed amendment": {all, "at: 1d, veto: truce, by: south; at: 36h, crash: isle, for: 2d; " + amended + both, "",
-			"adopted(?s:.*)" + oldOne + "version 1 .*", "adopted"},
+			"adopted(?s:.*)", "adopted"},
 		"a joint amendment": {all, "at: 1d, amend: truce, set: {buffer: 10 km}, by: [isle, north, south]", "",
-			"lapsed\n6: .*only one capital.*" + oldOne + ".*", "adopted"},
+			"lapsed\n6: .*only one capital.*", "adopted"},
 		"a joint amendment that is refused": {all, "at: 1d, amend: truce, set: {buffer: 20km}, by: [isle, north, south]", "",
 			"lapsed\n6: .*does not change truce.*", ""},
-		"a year": {all, "at: 0h, propose: pause, by: isle; at: 1d, consent: pause, by: [north, south]", "",
-			"lapsed adopted" + oldOne + ".*“1,967 borders”.*", "lapsed adopted"},
 		"a fallback":                 {all, fallback, "", "lapsed lapsed", ""},
 		"a fallback that never runs": {all, both + "; " + fallback, "", "adopted", ""},
 		"nor its consent": {all, both + "; " + fallback + "; when: {plan: pause, is: open}, consent: pause, by: north",
@@ -85,7 +79,7 @@ func TestEachStepIsAccountedFor(t *testing.T) {
 		"a restart without a crash": {all, "at: 1d, restart: south", "", "lapsed\n6: .*already running.*", ""},
 		"a restart of all for one":  {all, "at: 1d, crash: south; at: 2d, restart: all", "", "lapsed", ""},
 	} {
-		for line, want := range map[string]string{"": x.old, "format: 2\n": cmp.Or(x.now, x.old)} {
+		for line, want := range map[string]string{"format: 1\n": x.old, "format: 2\n": cmp.Or(x.now, x.old)} {
 			outcomes, warnings := toldOf(t, reporttest.ScriptedFile(x.procedure, x.steps, x.rest+line))
 			if !regexp.MustCompile("^" + want + "$").MatchString(outcomes + warnings) {
 				t.Errorf("%s, with %q: got\n%s%s\nwant\n%s", name, line, outcomes, warnings, want)
@@ -141,7 +135,7 @@ func BenchmarkFormat2(b *testing.B) {
 				ratios = append(ratios, float64(took[1])/float64(took[0]))
 			}
 			slices.Sort(ratios)
-			b.ReportMetric(ratios[len(ratios)/2], "format2/twin")
+			b.ReportMetric(ratios[len(ratios)/2], "with/without")
 		})
 	}
 }

@@ -24,7 +24,7 @@ func (w warner) howToBeInTime(x *surprise.Surprise) string {
 	earlier := "schedule this step before the vote closes " + when
 	if x.IsAdopted && x.Move.Verb == terms.VerbAmend {
 		replace := `, or propose a new plan with "replaces: ` + scenarios.WriteText(x.Plan) + `"`
-		return earlier + replace + terse.Only(!w.hasDefaultVote(), w.keepFormat())
+		return earlier + replace
 	}
 	return earlier + terse.Only(longer != "", ", or "+longer)
 }
@@ -42,7 +42,7 @@ func (w warner) howToKeepOpen(x *surprise.Surprise) string {
 	case w.hasVoteFlags && !closesEarly:
 		return "use " + toCopy("--window "+x.Needed.String())
 	case w.hasDefaultVote():
-		return "add " + toCopy("procedure: {"+window+"}") + " at the top of the file" + w.keepFormat()
+		return "add " + toCopy("procedure: {"+window+"}") + " at the top of the file"
 	}
 	var keys []string
 	if x.Needed != 0 {
@@ -64,12 +64,6 @@ func hasDeadline(x *surprise.Surprise) bool {
 
 // hasDefaultVote reports whether the file leaves out its procedure.
 func (w warner) hasDefaultVote() bool { return w.implies("procedure") }
-
-// keepFormat ends the advice to add a procedure or a timed proposal. With "plans", either can select format 1.
-func (w warner) keepFormat() string {
-	canSwitch := w.implies("format") && w.writes("plans")
-	return terse.Only(canSwitch, "; then also add "+toCopy("format: 2")+" to keep the file's defaults")
-}
 
 // writes reports whether the text of the file has a top-level key.
 func (w warner) writes(key string) bool {

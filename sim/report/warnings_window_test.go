@@ -30,7 +30,7 @@ func printedFor(t *testing.T, file string, verbose bool) (*report.Run, string) {
 func vetoStory(seed uint64) string {
 	r := rand.New(rand.NewPCG(seed, 0))
 	pick := func(all ...string) string { return all[r.IntN(len(all))] }
-	file := pick("", "", "format: 1\n", "format: 2\n") + "capitals: [north, south, isle]\n"
+	file := pick("format: 1\n", "format: 2\n") + "capitals: [north, south, isle]\n"
 	if rule := pick("", "", "unanimous", "unanimous, decides: at-close", "majority, veto: [south]"); rule != "" {
 		file += "procedure: {rule: " + rule + pick("", "", ", window: 2d", ", window: 5d") + "}\n"
 	}
@@ -78,10 +78,6 @@ func TestFollowingTheAdviceGivesTheStoryThatWasMeant(t *testing.T) {
 		file, verbose := vetoStory(seed), seed%3 == 0
 		run, out := printedFor(t, file, verbose)
 		isFormat2 := run.Scenario.AnswersKeepText
-		isGuessed := !isFormat2 && !strings.Contains(file, "format:")
-		if head, _, _ := strings.Cut(out, "\n\n"); strings.Contains(head, "format 1") != isGuessed {
-			t.Fatalf("seed %d: the head is wrong about the format of\n%s\n%s", seed, file, head)
-		}
 		// Only with a longer window can it turn out that the last vote closes the stage.
 		for round := 0; round < 2 && run.Report.Moves.Refused > 0; round++ {
 			file = afterAdvice(file, out)
@@ -119,7 +115,7 @@ func TestTheAdvisedWindowIsLongEnough(t *testing.T) {
 	const aid = "; at: day 1, propose: aid, terms: {trucks: 9}, by: north; at: day 20, consent: aid, by: [south, isle]"
 	for name, x := range map[string][2]string{
 		"a late vote":         {"", truceProposal + "at: day 9, " + truceConsents},
-		"after 30 days":       {namedTruce, "at: day 1, propose: truce, by: north; at: day 45, " + truceConsents},
+		"after 30 days":       {"format: 2\n" + namedTruce, "at: day 1, propose: truce, by: north; at: day 45, " + truceConsents},
 		"with dates":          {"start: 2025-12-10\n", truceProposal + "at: 2026-01-20 12:00, " + truceConsents},
 		"a late reaction":     {"", truceProposal + "when: {recorded: proposal}, after: 6d, " + truceConsents},
 		"a reaction to it":    {"", truceProposal + "at: 6d, " + truceChange + "; when: {recorded: amend}, after: 9d, " + truceConsents},
@@ -149,7 +145,7 @@ func TestNoWindowIsAdvisedWhereNoneHelps(t *testing.T) {
 	const late = "; at: day 15, " + truceChange
 	for name, x := range map[string]struct{ top, steps, want string }{
 		"adopted":             {"", truceProposal + truceConsents + late, `"replaces: truce"$`},
-		"a first timed plan":  {southCanVeto + namedTruce, "propose: truce, by: north; " + truceConsents + late, `replaces.*"format: 2"`},
+		"a first timed plan":  {southCanVeto + namedTruce, "propose: truce, by: north; " + truceConsents + late, `replaces`},
 		"called":              {"", truceProposal + "call: truce, by: north" + late, "before the vote closes"},
 		"withdrawn":           {"", truceProposal + "withdraw: truce, by: north" + late, "before the vote closes"},
 		"waits for the lapse": {"", truceProposal + "when: {plan: truce, is: failed}, " + truceChange, "before the vote closes"},
@@ -160,15 +156,5 @@ func TestNoWindowIsAdvisedWhereNoneHelps(t *testing.T) {
 				t.Errorf("got %s\nwant %s, and no window", got, x.want)
 			}
 		})
-	}
-}
-
-func TestATimedProposalSelectsFormat1AndTheHeadSaysSo(t *testing.T) {
-	const top = "procedure: {rule: majority, veto: [south], window: 5d}\n" + namedTruce
-	for at, want := range map[string]terms.Outcome{"": terms.Adopted, "at: day 1, ": terms.Vetoed} {
-		run, out := printedFor(t, storyFile(top, at+"propose: truce, by: north; "+lastVoteIsNo), false)
-		if run.Report.Plans[0].Outcome != want || strings.Contains(out, "format 1") != (at != "") {
-			t.Errorf("with %q, want %s, got\n%s", at, want, out)
-		}
 	}
 }

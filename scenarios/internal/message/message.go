@@ -67,6 +67,8 @@ type Detail struct {
 	// If the text is too long for one line, Headline is printed in its place, and Footer at the end.
 	Headline, Footer string
 
+	OffersFormat1, OffersFormat2 bool // the problem is cured by that "format" line
+
 	Topic  SheetTopic // 0 if the problem needs no part of the cheat sheet
 	Advice string     // the same in warnings that differ only in the value that they quote; can be ""
 }

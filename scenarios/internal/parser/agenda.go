@@ -9,9 +9,12 @@ import (
 // ParseAgenda reads a file of format 2 that declares no terms, for a conference with an open agenda. The result has only
 // its charter and its plans. A term is words unless a plan computes with it, whatever the parties' limits do with it.
 // For any other file, and for one with a mistake in these parts, the result is nil.
-func ParseAgenda(file string, src []byte) *model.Scenario {
-	p, err := ReadRespelled(file, src, func(p *Parser, f syntax.Value) { p.readUpToPlans(f) })
-	if err != nil || !p.Format2 || p.Inference == nil {
+func ParseAgenda(origin model.Origin, file string, src []byte) *model.Scenario {
+	p, err := ReadRespelled(file, src, func(p *Parser, f syntax.Value) {
+		p.Origin, p.Scenario.Origin = origin, origin
+		p.readUpToPlans(f)
+	})
+	if err != nil || !p.Defaults.OwnWords || p.Inference == nil {
 		return nil
 	}
 	return p.Scenario

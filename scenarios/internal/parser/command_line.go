@@ -91,7 +91,10 @@ func (w *Words) inference() *Inference {
 func (w *Words) prepare(p *Parser) {
 	s := p.Scenario
 	s.Start, s.Charter, s.Plans, p.incidents = w.Charter.Start, *w.Charter, w.plans, w.reports
-	p.Format2 = s.Charter.Rules().HasOwnWords()
+	p.Defaults = defaultsOf[1]
+	if s.Charter.Rules().HasOwnWords() {
+		p.Defaults = defaultsOf[newestFormat]
+	}
 	for i := range s.Plans {
 		for _, step := range s.Plans[i].Draft.Steps {
 			p.steps[step.ID] = s.Plans[i].ID

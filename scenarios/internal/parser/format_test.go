@@ -18,11 +18,11 @@ func withValues(a, b, south string) string {
 
 func TestTheFormatChoosesOnlyDefaults(t *testing.T) {
 	for _, x := range []struct{ top, stage, want string }{
-		{"", "", "3 false false at-close"},
+		{"", "", "4 true true fails-at-deadline"},
 		{"format: 1", "", "3 false false at-close"},
 		{testutil.Format2, "", "4 true true fails-at-deadline"},
 		{testutil.Format2 + "answers_wait: false\nhorizon: 30d", ", decides: at-close", "4 false false at-close"},
-		{"answers_wait: true\nhorizon: auto", ", decides: fails-at-deadline", "4 true true fails-at-deadline"},
+		{"format: 1\nanswers_wait: true\nhorizon: auto", ", decides: fails-at-deadline", "4 true true fails-at-deadline"},
 		{"format: 3\nnew_key: 1", "", "upgrade Parley"},
 		{"format: yaml", "", "use \"format: 2\""},
 	} {
@@ -47,26 +47,14 @@ func TestFailedStandsInAConditionUnlessAStageHasThatName(t *testing.T) {
 	}
 }
 
-func TestAHintThatWouldSwitchTheFormatKeepsIt(t *testing.T) {
-	const (
-		vote, plans = "procedure: {window: 5d} | ", "plans: {p: {terms: {x: 1}}} | "
-		proposal    = " | - {propose: p, by: a}"
-	)
-	for file, want := range map[string]bool{
-		vote + plans + "script: | - {when: p, crash: a}" + proposal:          true,
-		vote + plans + "script: | - {at: 1d..2d, crash: a}" + proposal:       true,
-		vote + plans + "script: | - {crash: a, for: 20s}" + proposal:         true,
-		vote + plans + "script: | - {whenn: p, propose: p, by: a}":           true,
-		vote + "script: | - {at: 1d, propose: p, based_on: q, by: a}":        true,
-		"window: 9d | " + plans + "script: | - {at: 1d, propose: p, by: a}":  true,
-		plans + "script: | - {crash: a, for: 20s}" + proposal:                false,
-		vote + "script: | - {crash: a, for: 20s}" + proposal:                 false,
-		vote + plans + "script:" + proposal + " | - {time: day 2, crash: a}": false,
-		"format: 2 | " + vote + "script: | - {when: p, crash: a}" + proposal: false,
-	} {
-		_, err := parser.Parse("-", []byte(testutil.FileOfParts(file)))
-		if err == nil || strings.Contains(err.Error(), `"format: 2"`) != want {
-			t.Errorf("%s: got %v", file, err)
+func TestAFileThatIsValidOnlyInFormat1IsOfferedThatLine(t *testing.T) {
+	file := testutil.FileOfParts(testutil.OlderScript + "{at: 1d, amend: p, set: {lasts: 7d}, by: a}]")
+	for line, isOffered := range map[string]bool{"": true, testutil.Format2: false, "seed: x": false} {
+		if _, err := parser.Parse("-", []byte(file+line)); err == nil || strings.Contains(err.Error(), `add "format: 1"`) != isOffered {
+			t.Errorf("with %q: got %v", line, err)
 		}
+	}
+	if _, err := parser.Parse("-", []byte(file+"format: 1")); err != nil {
+		t.Error(err)
 	}
 }

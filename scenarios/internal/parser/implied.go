@@ -12,7 +12,7 @@ import (
 	"github.com/parley-sim/parley/scenarios/model"
 )
 
-// A file can leave out what is obvious. This file adds the plans, the procedure and the format that it implies to a
+// A file can leave out what is obvious. This file adds the plans and the procedure that it implies to a
 // copy of its tree, so that the parser reads the long form. New nodes have the position of what implies them.
 // Times need the start, and expectations need the terms, so they follow in untimed.go and short_expect.go.
 
@@ -39,9 +39,6 @@ func LongFormOf(written *syntax.Node) *LongForm {
 	f.addPlans()
 	f.addRules()
 	f.addProcedure()
-	if written.Field("format") == nil && f.isNew(written) {
-		f.Root = f.Root.With("format", syntax.WordAt("2", written.Pos))
-	}
 	return f
 }
 
@@ -175,23 +172,6 @@ func (f *LongForm) addProcedure() {
 	vote := &syntax.Node{Kind: syntax.Mapping, Pos: at}
 	vote = vote.With("rule", syntax.WordAt(defaultRule, at)).With("window", syntax.WordAt(defaultWindow.String(), at))
 	f.Root, f.hasDefaultVote = f.Root.With("procedure", vote), true
-}
-
-// isNew reports whether a file cannot be an older negotiation that has only gained some short steps.
-func (f *LongForm) isNew(written *syntax.Node) bool {
-	if f.hasDefaultVote {
-		return true
-	}
-	proposes := false
-	for _, e := range written.Steps() {
-		if !e.Value.HasField("propose") {
-			continue
-		}
-		if proposes = true; !IsUntimed(e.Value) {
-			return len(f.DefinedAt) > 0 && !written.HasField("plans")
-		}
-	}
-	return proposes
 }
 
 // repeatsDefinition reports whether a key of a proposal has the value that its plan has already.

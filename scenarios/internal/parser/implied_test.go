@@ -13,8 +13,8 @@ import (
 var impliedForms = [][2]string{
 	{"script: [{propose: p, by: a}]", testutil.UnanimousVote + "plans: {p: {}} | script: [{at: day 1, propose: p, by: a}]"},
 	{"procedures: {way: {members: [a, b]}}", "procedures: {way: {members: [a, b], rule: unanimous}}"},
-	{"terms: {x: {flag: true}}", "format: 1 | terms: {x: {flag: true}} | procedures: {}"},
-	{testutil.OlderScript + "{propose: p, by: b}]", testutil.OlderScript + "{at: 1min, propose: p, by: b}] | format: 1"},
+	{"terms: {x: {flag: true}}", "format: 2 | terms: {x: {flag: true}} | procedures: {}"},
+	{testutil.OlderScript + "{propose: p, by: b}]", testutil.OlderScript + "{at: 1min, propose: p, by: b}] | format: 2"},
 	{"script: [{at: 1d, crash: a}, {crash: b}, {at: 1d, crash: c}]",
 		"script: [{at: 1d, crash: a}, {at: 1d, crash: b}, {at: 1d, crash: c}]"},
 	{"script: [{at: 30s, crash: a}, {crash: b}]", "script: [{at: 30s, crash: a}, {at: 90s, crash: b}]"},

@@ -18,10 +18,10 @@ import (
 
 // Inference has the terms of such a file.
 type Inference struct {
-	Terms   []*InferredTerm          // in the order in which they are first set
-	byName  map[string]*InferredTerm // by the [spelling.Key] of the id, and of the title
-	texts   []text
-	format2 bool
+	Terms    []*InferredTerm          // in the order in which they are first set
+	byName   map[string]*InferredTerm // by the [spelling.Key] of the id, and of the title
+	texts    []text
+	ownWords bool
 
 	wider   []terms.Term // the terms with the values that were refused; nil if none was
 	refused []int        // the indexes of the problems of these values
@@ -55,7 +55,7 @@ func (x *Inference) Find(name string) *InferredTerm {
 
 // inferTerms adds the terms that the plans and the script set to the charter.
 func (p *Parser) inferTerms(plans, script syntax.Value) {
-	x := &Inference{format2: p.Format2, byName: map[string]*InferredTerm{}}
+	x := &Inference{ownWords: p.Defaults.OwnWords, byName: map[string]*InferredTerm{}}
 	p.Inference, p.Scenario.InfersTerms = x, true
 	for _, e := range plans.Entries {
 		x.texts = append(x.texts, text{plans.ValueOf(e).At("terms"), []string{"plans", e.Key, "terms"}})
@@ -77,7 +77,7 @@ func (p *Parser) inferTerms(plans, script syntax.Value) {
 		}
 		p.collect(asSettings(t.Value), i)
 	}
-	if p.Format2 {
+	if p.Defaults.OwnWords {
 		p.collectPledges(script)
 	}
 	for _, t := range x.Terms {
@@ -217,7 +217,7 @@ func (x *Inference) longText(v syntax.Value) syntax.Value {
 		}
 		entries[i].Key = t.ID
 		if t.Kind == terms.KindChoice && e.Value.Kind == syntax.List {
-			entries[i].Value = &syntax.Node{Kind: syntax.Scalar, Text: optionOf(e.Value, x.format2), Pos: e.Value.Pos}
+			entries[i].Value = &syntax.Node{Kind: syntax.Scalar, Text: optionOf(e.Value, x.ownWords), Pos: e.Value.Pos}
 		}
 	}
 	return v.WithEntries(entries)

@@ -46,14 +46,14 @@ func (p *Parser) inferKind(t *terms.Term, values []syntax.Value, u use) {
 func (p *Parser) areWords(values []syntax.Value, u use) bool {
 	has := func(test func(syntax.Value) bool) bool { return slices.ContainsFunc(values, test) }
 	switch {
-	case u == asValues && p.Format2:
+	case u == asValues && p.Defaults.OwnWords:
 		return has(hasLeadingZero)
-	case u == asValues, p.Origin == model.StoredUpTo9 && !p.Format2:
+	case u == asValues, p.Origin == model.StoredUpTo9 && !p.Defaults.OwnWords:
 		return has(isLabel)
 	case has(hasLeadingZero), has(func(v syntax.Value) bool { return v.Quoted }):
 		return true
 	}
-	return p.Format2 && !has(func(v syntax.Value) bool { return v.Is("true") || v.Is("false") })
+	return p.Defaults.OwnWords && !has(func(v syntax.Value) bool { return v.Is("true") || v.Is("false") })
 }
 
 // hasLeadingZero is true of 0600 hours and 01.03, but not of 0.5.
@@ -211,19 +211,19 @@ func (p *Parser) inferSet(t *terms.Term, values []syntax.Value) bool {
 func (p *Parser) inferChoice(t *terms.Term, values []syntax.Value) {
 	t.Kind = terms.KindChoice
 	keyOf := spelling.Key
-	if p.Format2 {
+	if p.Defaults.OwnWords {
 		keyOf = spelling.ValueKey
 	}
 	seen := map[string]bool{}
 	for _, v := range values {
-		option := optionOf(v.Node, p.Format2)
+		option := optionOf(v.Node, p.Defaults.OwnWords)
 		if key := keyOf(option); !seen[key] {
 			seen[key] = true
 			t.Options = append(t.Options, option)
 		}
 	}
 	switch {
-	case len(t.Options) > 1, p.Format2:
+	case len(t.Options) > 1, p.Defaults.OwnWords:
 	case seen["none"]:
 		t.Options = append(t.Options, "Some")
 	default:
@@ -232,9 +232,9 @@ func (p *Parser) inferChoice(t *terms.Term, values []syntax.Value) {
 }
 
 // optionOf returns a word, or a list of words, as the option of a choice.
-func optionOf(n *syntax.Node, format2 bool) string {
+func optionOf(n *syntax.Node, ownWords bool) string {
 	empty := "None"
-	if format2 {
+	if ownWords {
 		empty = "[]"
 	}
 	items := syntax.NamesOf(n.Entries, func(e *syntax.Entry) string { return e.Value.Text })
@@ -254,7 +254,7 @@ func (p *Parser) sameOption(t *terms.Term, v syntax.Value) (option string, found
 	if v.Kind == syntax.Scalar && slices.Contains(t.Options, v.Text) {
 		return v.Text, true
 	}
-	if !p.Format2 || v.Kind != syntax.Scalar && v.Kind != syntax.List {
+	if !p.Defaults.OwnWords || v.Kind != syntax.Scalar && v.Kind != syntax.List {
 		return "", false
 	}
 	p.AddWork(v.Pos, syntax.NodeWork*len(t.Options))

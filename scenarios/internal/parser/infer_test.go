@@ -33,7 +33,7 @@ func TestAPledgeGivesATerm(t *testing.T) {
 		if got := fmt.Sprintln(term.ID, term.Kind, s.Warnings); !strings.Contains(got, want) {
 			t.Errorf("%s: got %s, want %s", pledge, got, want)
 		}
-		if _, err := parser.Parse("-", fmt.Appendf(nil, file, pledge)); err == nil {
+		if _, err := parser.Parse("-", fmt.Appendf(nil, testutil.Format1+file, pledge)); err == nil {
 			t.Errorf("format 1 takes %s", pledge)
 		}
 	}
@@ -55,7 +55,7 @@ func TestSlipsInInferredNames(t *testing.T) {
 }
 
 func TestWordsSayHowToDeclareAValue(t *testing.T) {
-	file := testutil.FileWithPlans("{length: 14d, guards: [isle]}", "[No drones!]")
+	file := testutil.FileWithPlans("{length: 14d, guards: [isle]}", "[No drones!]") + testutil.Format1
 	s := testutil.ParseAfterHints(t, file)
 	words := parser.NewWords(&s.Charter, s.Plans)
 	words.File = func() []byte { return []byte(file) }
@@ -107,7 +107,7 @@ func TestATermIsWordsUnlessTheFileComputesWithIt(t *testing.T) {
 		{"0600 hours", "1800 hours", limit(`"> 700 hours"`), "duration", "time of day"},
 		{"20 km", "10 km", "policy: {needs: {y: more than 7}}", "y: {quantity: 7..7}", "y: {quantity: 7..7}"},
 	} {
-		for line, want := range map[string]string{"": x.old, testutil.Format2: x.now} {
+		for line, want := range map[string]string{testutil.Format1: x.old, testutil.Format2: x.now} {
 			text := withValues(x.a, x.b, x.south) + line
 			s, err := parser.Parse("-", []byte(text))
 			got := fmt.Sprint(err)

@@ -77,7 +77,7 @@ func TestEachHintLeadsOut(t *testing.T) {
 			"terms: {buffer: {quantity: 10..30, unit: km}, monitors: {choice: [UN, None, OSCE]}, aid: {flag: true}}\n"},
 	} {
 		t.Run(x[1], func(t *testing.T) {
-			testutil.ParseAfterHints(t, strings.Replace(testutil.ShortFile, x[0], x[1], 1), x[2:]...)
+			testutil.ParseAfterHints(t, strings.Replace(testutil.ShortFile, x[0], x[1], 1)+testutil.Format1, x[2:]...)
 		})
 	}
 }
@@ -121,7 +121,7 @@ func TestWhatAPersonMustChange(t *testing.T) {
 		{testutil.FileWithPlans("[A b, C d]"), "plans p0 terms a-b", "false", "[plans p0 terms] [{A b: false, C d: true}]"},
 	} {
 		got := ""
-		for _, e := range edit.Locate("", []byte(x[0])).AsWritten(edit.Edit{Path: strings.Fields(x[1]), Values: []string{x[2]}}) {
+		for _, e := range edit.Locate("", []byte(x[0]+testutil.Format1)).AsWritten(edit.Edit{Path: strings.Fields(x[1]), Values: []string{x[2]}}) {
 			got += fmt.Sprint(e.Path, e.Values)
 		}
 		if got != x[3] {

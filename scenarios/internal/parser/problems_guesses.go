@@ -19,7 +19,7 @@ func (p *Parser) orManual(hint string) string {
 
 // withTriedGuesses returns the mistakes of a file without the guesses that would be refused in turn, and
 // without the corrected lines that have another mistake.
-func withTriedGuesses(file string, src []byte, lines []string, wrong *model.Errors) error {
+func withTriedGuesses(origin model.Origin, file string, src []byte, lines []string, wrong *model.Errors) *model.Errors {
 	left := problemsIfCorrected(lines, wrong.Problems)
 	bad := map[model.Position]bool{}
 	for _, x := range wrong.Problems {
@@ -29,12 +29,11 @@ func withTriedGuesses(file string, src []byte, lines []string, wrong *model.Erro
 	}
 	if len(bad) > 0 {
 		_, err := ReadRespelled(file, src, func(p *Parser, f syntax.Value) {
-			p.BadGuesses = bad
+			p.Origin, p.BadGuesses = origin, bad
 			p.Read(f)
 		})
 		errors.As(err, &wrong) // a guess never makes a mistake, so the file still has some
 	}
-	addFormatHint(lines, wrong.Problems)
 	for i := range wrong.Problems {
 		x := &wrong.Problems[i]
 		if slices.ContainsFunc(left, func(y model.Problem) bool { return y.Pos.Line == x.Pos.Line }) {

@@ -83,7 +83,7 @@ func (p *Parser) joint(s *model.Step, v syntax.Value) {
 	m := s.Move
 	makesText := m.Verb == terms.VerbPropose || m.Verb == terms.VerbAmend
 	switch {
-	case !makesText || len(s.By) < 2 || !p.Format2:
+	case !makesText || len(s.By) < 2 || !p.Defaults.JointMoves:
 	case m.NoConsent:
 		p.Reject(v.At("by"), `"consents: false" cannot be used with more than one capital; use "by: %s"`,
 			s.By[0])

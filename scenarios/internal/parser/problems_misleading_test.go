@@ -22,7 +22,7 @@ func TestMisleadingLinesAreRefusedOrWarnedOf(t *testing.T) {
 	} {
 		file := strings.Replace(testutil.ShortFile, x[0], x[1], 1)
 		testutil.ParseAfterHints(t, file+testutil.Format2, x[2], x[3])
-		s, err := parser.Parse("-", []byte(file))
+		s, err := parser.Parse("-", []byte(file+testutil.Format1))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -129,7 +129,7 @@ func (p *Parser) stage(v syntax.Value, name string) terms.Stage {
 	s.Silence = p.silence(v, &s.Rule)
 	s.Decides = cmp.Or(readOneOf(p, v, "decides", "decision mode", terms.WhenWon, terms.AtClose, terms.FailsAtDeadline), s.Decides)
 	if s.Decides == terms.FailsAtDeadline {
-		p.Scenario.Charter.Edition = editionOfFormat2
+		p.Scenario.Charter.Edition = max(p.Scenario.Charter.Edition, editionOfFailsAtDeadline)
 	}
 	return s
 }

@@ -91,7 +91,7 @@ func (p *Parser) addVeto(s *terms.Stage, stage syntax.Value) {
 		clauses = s.Rule.Rules // the veto is one more key of this mapping
 	}
 	s.Rule = terms.Rule{Kind: terms.RuleAll, Rules: append(clauses, veto)}
-	s.Decides = p.DecidesWithVeto()
+	s.Decides = p.Defaults.DecidesWithVeto
 }
 
 // checkVetoHolders reports those that are no members. As members they would count for the rule, so the

@@ -14,7 +14,7 @@ import (
 
 func TestShortFormsRefuse(t *testing.T) {
 	for file, want := range map[string]string{
-		testutil.FileWithPlans("{x: [north, soth]}"):                       `did you mean "south"?`,
+		testutil.FileWithPlans("{x: [north, soth]}") + testutil.Format1:    `did you mean "south"?`,
 		testutil.FileWithPlans("{x: 1, X: 2}"):                             "duplicate",
 		testutil.FileWithPlans("{x: [[a]]}"):                               "must be a single value, not another list",
 		testutil.FileWithPlans("{x: 5,000}"):                               "a comma ends the value",

@@ -11,7 +11,7 @@ func TestDatesWithoutStart(t *testing.T) {
 	const crash = "  - {at: day 2, crash: south, for: 7d}"
 	for _, c := range []struct{ head, window, proposal, rest, want string }{
 		{"", "5d", "2026-03-01", "", `"start: 2026-03-01"`},
-		{"", "5d", "2025-02-15", "", `"start: 2025-02-15"`},
+		{"format: 1", "5d", "2025-02-15", "", `"start: 2025-02-15"`},
 		{"format: 2", "5d", "2025-03-01", "", `"start: 2025-03-01"`},
 		{"format: 2", "5d", "2040-03-01", "", `"start: 2040-03-01"`},
 		{"format: 2", "5d", "2025-06-01", crash, `"start: 2025-06-01"`},

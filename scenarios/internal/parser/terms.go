@@ -156,9 +156,9 @@ func (p *Parser) options(t *terms.Term, v syntax.Value) {
 		p.WarnOfHash(item)
 	}
 	t.Options = distinct(p, items, p.Word)
-	if p.Format2 && len(t.Options) == 0 {
+	if p.Defaults.OwnWords && len(t.Options) == 0 {
 		p.Reject(v, "a choice needs at least one option")
-	} else if !p.Format2 && len(t.Options) < 2 {
+	} else if !p.Defaults.OwnWords && len(t.Options) < 2 {
 		p.Reject(v, "a choice needs at least two options")
 	}
 }

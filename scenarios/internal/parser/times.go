@@ -273,7 +273,7 @@ func (p *Parser) readHorizon(f syntax.Value) {
 	v, given := f.Get("horizon")
 	s.Horizon = defaultHorizon
 	_, isLeast := leastHorizon(v)
-	s.RunsOn = v.Is(auto) || isLeast || p.Format2 && !given
+	s.RunsOn = v.Is(auto) || isLeast || p.Defaults.RunsOn && !given
 	p.hasHorizon = given && !s.RunsOn
 	if p.hasHorizon {
 		s.Horizon = cmp.Or(p.horizon(v), defaultHorizon)

@@ -22,7 +22,7 @@ func (p *Reader) RefuseMisleading() {
 		return
 	}
 	for _, w := range p.Warnings {
-		if p.Format2 && w.Detail.Misleads {
+		if p.Defaults.RefusesMisreadings && w.Detail.Misleads {
 			p.Problem(w.Pos, w.Path, w.Hint, "%s", w.Text)
 		}
 	}

@@ -53,7 +53,7 @@ type Reader struct {
 	repeated    map[model.Position]bool         // see MarkRepeated
 	BadGuesses  map[model.Position]bool         // the words for which nothing is suggested: see parser/problems_guesses.go
 	Origin      model.Origin                    // of the text; not yet known while its YAML is read
-	Format2     bool                            // see parser/format.go
+	Defaults    Defaults                        // see parser/format.go
 	BadTimes    bool                            // the start or the horizon has a mistake, so no time can be compared with them
 	Linting     bool                            // the file has no mistakes, and only warnings are added
 }

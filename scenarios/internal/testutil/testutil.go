@@ -34,7 +34,7 @@ func FileWithPlans(texts ...string) string {
 	return file
 }
 
-const Format2 = "format: 2\n"
+const Format1, Format2 = "format: 1\n", "format: 2\n"
 
 var layoutInJSON = regexp.MustCompile(`"Pos":\{[^}]*\}|"Notation":\d,`)
 

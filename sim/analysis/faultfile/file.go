@@ -25,10 +25,14 @@ func Read(text string) (*File, error) { return ReadFrom(model.OwnFile, text) }
 
 // ReadFrom parses a text with any origin.
 func ReadFrom(origin model.Origin, text string) (*File, error) {
+	if origin.IsEarlier() {
+		text = string(edit.WithEarlierFormat([]byte(text)))
+	}
 	s, err := scenarios.ParseFrom(origin, "", []byte(text))
 	if err != nil {
 		return nil, fmt.Errorf("cannot parse the edited file: %w", err)
 	}
+	s.Format1 = nil // only a file as its author wrote it is checked
 	return &File{text, s}, nil
 }
 

@@ -187,7 +187,7 @@ func (c *Changed) follow(e *edit.Edit, i int, isNamed []bool) []bool {
 // so it is enough that a step has its words.
 func (c *Changed) read(text string, isNamed []bool) (err error) {
 	capitals := len(c.Scenario.Charter.Capitals)
-	if c.File, err = Read(text); err != nil {
+	if c.File, err = ReadFrom(c.Scenario.Origin, text); err != nil {
 		return err
 	}
 	script := c.Scenario.Script

@@ -31,7 +31,7 @@ func stressWith(t *testing.T, file string, o stress.Options, steps ...string) (s
 	}
 	o.Play, o.File, o.Added, o.Original = onRaft, "talks.yaml", s.Added, []byte(file)
 	s.Seed = o.Seed
-	return shortText(must(stress.Test(t.Context(), withSteps, o))), must(onRaft(t.Context(), s))
+	return shortText(must(stress.Test(t.Context(), edit.WithEarlierFormat(withSteps), o))), must(onRaft(t.Context(), s))
 }
 
 // runPrinted plays the command in the text of a result. It returns nil if the text has none.
@@ -137,7 +137,7 @@ func TestTheCommandPutsTheFaultBeforeAnAddedMove(t *testing.T) {
 }
 
 func TestTheNameOfAFileStaysOneArgument(t *testing.T) {
-	r := must(stress.Test(t.Context(), []byte(talks), stress.Options{Seed: 1, Play: quickly, File: "-my $talks;.yaml"}))
+	r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(talks)), stress.Options{Seed: 1, Play: quickly, File: "-my $talks;.yaml"}))
 	wantText(t, shortText(r), "  parley run './-my $talks;.yaml' --with ")
 }
 
@@ -153,6 +153,6 @@ script:
   - {at: day 2 01:00, crash: leader}
   - {at: day 3, consent: truce, by: south}
 `
-	r := must(stress.Test(t.Context(), []byte(file), stress.Options{Seed: 1, Play: quickly}))
+	r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(file)), stress.Options{Seed: 1, Play: quickly}))
 	wantText(t, shortText(r), "“crash: leader” runs while there is no leader")
 }

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim/analysis/stress"
 )
 
@@ -21,7 +22,7 @@ func TestTheShortestFindingIsToldBeforeTheEnd(t *testing.T) {
 		told = append(told, finding)
 	}
 	text := fmt.Sprintf(fiveVote, "{rule: unanimous, window: 3d}", "")
-	must(stress.Test(t.Context(), []byte(text), stress.OnCores(o, 1)))
+	must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(text)), stress.OnCores(o, 1)))
 	const want = " for 2 days and 1 minute from day 2: lapsed"
 	if told == nil || !strings.HasSuffix(told[len(told)-1], want) {
 		t.Errorf("got %q, want the last to end with %q", told, want)

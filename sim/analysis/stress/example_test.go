@@ -6,6 +6,7 @@ import (
 	"log"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/stress"
 )
@@ -26,7 +27,7 @@ script:
 	play := func(ctx context.Context, s *scenarios.Scenario) (*sim.Report, error) {
 		return sim.Play(ctx, s, sim.Options{})
 	}
-	result, err := stress.Test(context.Background(), text, stress.Options{Play: play})
+	result, err := stress.Test(context.Background(), edit.WithEarlierFormat(text), stress.Options{Play: play})
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/stress"
@@ -45,7 +46,7 @@ func quickly(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
 
 func parse(t testing.TB, text string) *model.Scenario {
 	t.Helper()
-	s, err := scenarios.Parse("", []byte(text))
+	s, err := scenarios.Parse("", edit.WithEarlierFormat([]byte(text)))
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}
@@ -200,7 +201,7 @@ func TestAgainstAGrid(t *testing.T) {
 		if seed%*raftEvery == 0 {
 			play = onRaft
 		}
-		r := must(stress.Test(t.Context(), []byte(text+waiting), stress.Options{Seed: 1, Play: play}))
+		r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(text+waiting)), stress.Options{Seed: 1, Play: play}))
 		for change, length := range grid(t, text+waiting, 250, 200, 150, 100, 70, 48, 30, 18, 9, 3, 1) {
 			changes++
 			if !slices.ContainsFunc(r.Findings, func(f *stress.Finding) bool {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim/analysis/stress"
 )
 
@@ -77,7 +78,7 @@ func TestTheTextAgreesWithSurvives(t *testing.T) {
 	} {
 		for _, noLonger := range []bool{true, false} {
 			o := stress.Options{Seed: 1, Play: quickly, Survives: c.length, NoLonger: noLonger}
-			r := must(stress.Test(t.Context(), []byte(c.file), o))
+			r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(c.file)), o))
 			got := shortText(r)
 			wantText(t, got, c.want)
 			survives := r.Failure() == ""

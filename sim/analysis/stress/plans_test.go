@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim/analysis/stress"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
@@ -88,9 +89,9 @@ func TestTheSavingsChangeNoFindingAmongSeveralPlans(t *testing.T) {
 			t.Parallel()
 			var saving, plain atomic.Int64
 			file := []byte(a.file())
-			got := must(stress.Test(t.Context(), file, stress.Options{Seed: 1, Play: countingRaft(&saving), NoFiles: true}))
+			got := must(stress.Test(t.Context(), edit.WithEarlierFormat(file), stress.Options{Seed: 1, Play: countingRaft(&saving), NoFiles: true}))
 			reference := stress.WithoutSavings(stress.Options{Seed: 1, Play: countingRaft(&plain)})
-			want := must(stress.Test(t.Context(), file, reference))
+			want := must(stress.Test(t.Context(), edit.WithEarlierFormat(file), reference))
 			if got, want := findingsAsJSON(got), findingsAsJSON(want); got != want {
 				t.Fatalf("with the savings:\n%s\nwithout them:\n%s\nin\n%s", got, want, file)
 			}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim/analysis/stress"
 )
 
@@ -27,7 +28,7 @@ expect:
 	}
 	o := stress.Options{Seed: 1, Play: quickly}
 	for name, o := range map[string]stress.Options{"with": o, "without": stress.WithoutSavings(o)} {
-		r := must(stress.Test(t.Context(), []byte(file), o))
+		r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(file)), o))
 		if !slices.ContainsFunc(r.Findings, delaysProposal) {
 			t.Errorf("%s the savings, no fault of a is found that ends while b is down", name)
 		}

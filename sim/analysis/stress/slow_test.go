@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/stress"
@@ -20,7 +21,7 @@ func TestASlowLinkThatRaftWaitsForCostsFewRuns(t *testing.T) {
 			n.Add(1)
 			return quickly(ctx, s)
 		}
-		r := must(stress.Test(t.Context(), []byte(talks+step+waiting), stress.Options{Seed: 1, Play: play, Survives: 13 * terms.Hour, NoLonger: true}))
+		r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(talks+step+waiting)), stress.Options{Seed: 1, Play: play, Survives: 13 * terms.Hour, NoLonger: true}))
 		for _, f := range r.Findings {
 			findings = append(findings, r.Sentence(f))
 		}
@@ -60,7 +61,7 @@ script:
   - {at: day 6, consent: truce, by: south}
 `
 	var runs atomic.Int64
-	r := must(stress.Test(t.Context(), []byte(file), stress.Options{Seed: 1, Play: countingRaft(&runs)}))
+	r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(file)), stress.Options{Seed: 1, Play: countingRaft(&runs)}))
 	if len(r.Findings) == 0 || runs.Load() > 150 { // without the model, it takes over 1,000
 		t.Errorf("%d findings took %d runs on Raft", len(r.Findings), runs.Load())
 	}
@@ -86,7 +87,7 @@ script:
 		{stress.Options{}, false},
 	} {
 		c.options.Seed, c.options.Play = 1, onRaft
-		r := must(stress.Test(t.Context(), []byte(file), c.options))
+		r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(file)), c.options))
 		saysSo := strings.Contains(shortText(r), "Cut links were not tried")
 		if slices.Contains(r.NotTried.Skipped, stress.Cut) != c.skips || saysSo != c.skips {
 			t.Errorf("with %+v, it skipped %v:\n%s", c.options, r.NotTried.Skipped, shortText(r))
@@ -103,7 +104,7 @@ func TestProgressMovesInSmallSteps(t *testing.T) {
 		}
 		last, longest = now, max(longest, now-last)
 	}
-	must(stress.Test(t.Context(), []byte(talks), stress.Options{Seed: 1, Play: quickly, Progress: progress}))
+	must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(talks)), stress.Options{Seed: 1, Play: quickly, Progress: progress}))
 	if last != 1 || longest > 0.05 {
 		t.Errorf("the progress ends at %f, and its longest step is %f; want 1, and at most 0.05", last, longest)
 	}

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim/analysis/stress"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 	"github.com/parley-sim/parley/sim/simtest/golden"
@@ -64,7 +65,7 @@ func TestTheSavingsLoseNoFinding(t *testing.T) {
 		if golden.Updating() { // or the savings would be compared with themselves
 			o = stress.WithoutSavings(o)
 		}
-		r := must(stress.Test(t.Context(), []byte(text), o))
+		r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(text)), o))
 		for _, f := range r.Findings {
 			changes := strings.ReplaceAll(fmt.Sprint(f.Changes), " }", "}") // the digest omits an empty ReplacedBy
 			changes = lastFlag.ReplaceAllString(changes, "}")

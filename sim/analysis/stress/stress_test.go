@@ -9,6 +9,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim/analysis/stress"
 	"github.com/parley-sim/parley/sim/simtest/golden"
 	"github.com/parley-sim/parley/sim/text"
@@ -26,7 +27,7 @@ script:
 // stressed returns the result for a file, and its verbose text on one line for each paragraph. It checks each finding.
 func stressed(t *testing.T, file string, play stress.Player) (*stress.Result, string) {
 	t.Helper()
-	r, err := stress.Test(t.Context(), []byte(file), stress.Options{Seed: 1, Play: play})
+	r, err := stress.Test(t.Context(), edit.WithEarlierFormat([]byte(file)), stress.Options{Seed: 1, Play: play})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -195,7 +196,7 @@ func TestWhatCannotBePutUnderStress(t *testing.T) {
 		"scenario: a\ncapitals: [a, b]\n":                                            stress.ErrNoPlan,
 		strings.Replace(talks, "paris,", "{paris: {policy: {program: [play]}}},", 1): stress.ErrPrograms,
 	} {
-		if _, err := stress.Test(t.Context(), []byte(file), stress.Options{Play: onRaft}); !errors.Is(err, want) {
+		if _, err := stress.Test(t.Context(), edit.WithEarlierFormat([]byte(file)), stress.Options{Play: onRaft}); !errors.Is(err, want) {
 			t.Errorf("got %v, want %v", err, want)
 		}
 	}

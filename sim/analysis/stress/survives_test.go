@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim/analysis/stress"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
@@ -59,9 +60,9 @@ func TestAPassCanBeTrusted(t *testing.T) {
 
 func TestALostAnswerIsAFailure(t *testing.T) {
 	file := strings.Replace(talks, "at: 1d,", "at: 1h,", 1)
-	r := must(stress.Test(t.Context(), []byte(file), stress.Options{Seed: 1, Play: onRaft, Survives: 6 * terms.Hour, NoLonger: true}))
+	r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(file)), stress.Options{Seed: 1, Play: onRaft, Survives: 6 * terms.Hour, NoLonger: true}))
 	wantText(t, r.Failure(), "London down for 1 hour and 1 minute from day 1, 00:00: “Truce” lapses, because Kyiv's consent (line 7) is lost.")
-	all := must(stress.Test(t.Context(), []byte(file), stress.Options{Seed: 1, Play: quickly, Survives: 6 * terms.Hour}))
+	all := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(file)), stress.Options{Seed: 1, Play: quickly, Survives: 6 * terms.Hour}))
 	wantText(t, all.Failure(), "London down for more than 1 hour")
 	if r := surviving(t, file, terms.Hour); r.Failure() != "" || len(r.Warnings()) > 0 {
 		t.Errorf("an hour does no harm, but got %q and the warnings %q", r.Failure(), r.Warnings())
@@ -70,7 +71,7 @@ func TestALostAnswerIsAFailure(t *testing.T) {
 
 func TestALostStepNamesAllItsCapitals(t *testing.T) {
 	file := strings.Replace(talks, "1d, consent: truce, by: kyiv", "1h, consent: truce, by: [kyiv, moscow]", 1)
-	r := must(stress.Test(t.Context(), []byte(file), stress.Options{Seed: 1, Play: onRaft, Survives: 6 * terms.Hour, NoLonger: true}))
+	r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(file)), stress.Options{Seed: 1, Play: onRaft, Survives: 6 * terms.Hour, NoLonger: true}))
 	wantText(t, r.Failure(), "because the consent of Kyiv and Moscow (line 7) is lost.")
 }
 
@@ -144,7 +145,7 @@ script:
 	for seconds, fails := range map[terms.Duration]bool{64: false, 65: true, 90: true} {
 		for _, noLonger := range []bool{true, false} {
 			o := stress.Options{Seed: 1, Play: quickly, Survives: seconds, NoLonger: noLonger}
-			got := must(stress.Test(t.Context(), []byte(file), o)).Failure()
+			got := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(file)), o)).Failure()
 			if fails {
 				wantText(t, got, "down for 1 minute and 5 seconds")
 			} else if got != "" {

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/stress"
@@ -32,7 +33,7 @@ func TestWhoCanBeDown(t *testing.T) {
 		"a restart":   {majority, "  - {at: day 5, restart: e}\n", []string{"b", "c", "d"}, []string{"e"}},
 	} {
 		text := fmt.Sprintf(fiveVote, c.procedure, c.more)
-		r := must(stress.Test(t.Context(), []byte(text), stress.Options{Seed: 1, Play: quickly}))
+		r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(text)), stress.Options{Seed: 1, Play: quickly}))
 		if !slices.Equal(r.UnboundIfDown, c.canBeDown) {
 			t.Errorf("%s: %v would not be bound, want %v", name, r.UnboundIfDown, c.canBeDown)
 		}
@@ -52,7 +53,7 @@ func TestOneRunChecksAllFollowersWithTheSameMoves(t *testing.T) {
 		return quickly(ctx, s)
 	}
 	text := fmt.Sprintf(fiveVote, "{rule: majority, window: 20d}", "")
-	r := must(stress.Test(t.Context(), []byte(text), stress.Options{Seed: 1, Play: play}))
+	r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(text)), stress.Options{Seed: 1, Play: play}))
 	if len(r.CanBeDown) != 4 || runs.Load() != 1 {
 		t.Errorf("%d runs on Raft have checked %v, want one for four capitals", runs.Load(), r.CanBeDown)
 	}

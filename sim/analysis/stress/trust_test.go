@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/stress"
@@ -18,7 +19,7 @@ import (
 
 func surviving(t *testing.T, file string, length terms.Duration) *stress.Result {
 	t.Helper()
-	return must(stress.Test(t.Context(), []byte(file), stress.Options{Seed: 1, Play: quickly, Survives: length, NoLonger: true}))
+	return must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(file)), stress.Options{Seed: 1, Play: quickly, Survives: length, NoLonger: true}))
 }
 
 func shortText(r *stress.Result) string {
@@ -63,7 +64,7 @@ func TestAPassNamesWhatItAssumes(t *testing.T) {
 		{strings.Replace(talks, "at: 1d,", "at: 20h..22h,", 1), "the times picked by seed 1"},
 		{strings.Replace(talks, "paris,", "{paris: {policy: {replies_in: 1h..2h}}},", 1), "reply at random times"},
 	} {
-		r := must(stress.Test(t.Context(), []byte(c.file), stress.Options{Seed: 1, Play: onRaft, Survives: 6 * terms.Hour, NoLonger: true}))
+		r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(c.file)), stress.Options{Seed: 1, Play: onRaft, Survives: 6 * terms.Hour, NoLonger: true}))
 		got := strings.Join(r.Warnings(), "\n")
 		if len(r.Findings) > 0 || !strings.Contains(got, c.want) || c.want == "" && got != "" {
 			t.Errorf("got %d findings and the warnings %q, want none and %q:\n%s", len(r.Findings), got, c.want, c.file)
@@ -152,7 +153,7 @@ func TestAFindingNeedsRealRaft(t *testing.T) {
 	if len(surviving(t, talks+waiting, terms.Day).Findings) == 0 {
 		t.Fatal("the file has no finding to confirm")
 	}
-	r := must(stress.Test(t.Context(), []byte(talks+waiting), stress.Options{Seed: 1, Play: unhindered, Survives: terms.Day, NoLonger: true}))
+	r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(talks+waiting)), stress.Options{Seed: 1, Play: unhindered, Survives: terms.Day, NoLonger: true}))
 	for _, f := range r.Findings {
 		t.Errorf("Raft does not confirm: %s", r.Sentence(f))
 	}
@@ -168,7 +169,7 @@ func TestAnInterruptedSearchKeepsItsFindings(t *testing.T) {
 		return quickly(ctx, s)
 	}
 	file := strings.Replace(talks, "at: 1d,", "at: 1h,", 1)
-	r, err := stress.Test(ctx, []byte(file), stress.Options{Seed: 1, Play: play, Progress: func(done, all int) {
+	r, err := stress.Test(ctx, edit.WithEarlierFormat([]byte(file)), stress.Options{Seed: 1, Play: play, Progress: func(done, all int) {
 		if done >= all-all/10 { // all targets are searched, in whatever order, and the run with answers_wait is still to come
 			stop()
 		}
@@ -183,7 +184,7 @@ func TestAFindingNamesTheFaultOfTheScriptThatItNeeds(t *testing.T) {
 	if testing.Short() {
 		t.Skip("NOT RUN with -short: a search on real Raft")
 	}
-	r := must(stress.Test(t.Context(), []byte(`scenario: first
+	r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(`scenario: first
 capitals: [london, kyiv, moscow]
 procedures: {talks: {stages: [{members: [kyiv, moscow], rule: unanimous, window: 5d, silence: consent}]}}
 plans: {truce: {}}
@@ -191,7 +192,7 @@ script:
   - {at: 0h, propose: truce, by: london}
   - {at: 1d, crash: leader}
   - {at: 2d, veto: truce, by: moscow}
-`), stress.Options{Seed: 1, Play: onRaft, Survives: 4 * terms.Day, NoLonger: true}))
+`)), stress.Options{Seed: 1, Play: onRaft, Survives: 4 * terms.Day, NoLonger: true}))
 	wantText(t, shortText(r), "the scripted “crash: leader” hits Moscow.")
 	if !slices.ContainsFunc(r.Findings, func(f *stress.Finding) bool {
 		return f.Reason == "the scripted “crash: leader” hits Moscow; Moscow's veto is never committed"

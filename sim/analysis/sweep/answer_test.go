@@ -81,7 +81,7 @@ script:
 
 func sweepWith(t *testing.T, c sweep.Config) *sweep.Sweep {
 	t.Helper()
-	s, err := scenarios.Parse("talks.yaml", []byte(c.Text))
+	s, err := scenarios.Parse("talks.yaml", edit.WithEarlierFormat([]byte(c.Text)))
 	check(t, err)
 	w, err := sweep.New(c, s)
 	check(t, err)
@@ -118,7 +118,7 @@ func (w randomSweep) single(run int) singleRun {
 		inputs[key] = strings.Trim(string(value), `"`)
 	}
 	source := []byte(w.filled(inputs, w.Variant(run).Horizon))
-	s, err := scenarios.Parse("talks.yaml", source)
+	s, err := scenarios.Parse("talks.yaml", edit.WithEarlierFormat(source))
 	check(w.t, err)
 	var vote edit.Vote
 	if inputs["rule"] != "" {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 )
 
@@ -89,7 +90,7 @@ func BenchmarkMonth(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	s, err := scenarios.Parse(file, text)
+	s, err := scenarios.Parse(file, edit.WithEarlierFormat(text))
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -8,17 +8,18 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
 func sweepOf(t *testing.T, text string, runs int, vary ...string) *Sweep {
 	t.Helper()
-	s, err := scenarios.Parse("", []byte(text))
+	s, err := scenarios.Parse("", edit.WithEarlierFormat([]byte(text)))
 	if err != nil {
 		t.Fatal(err)
 	}
-	w, err := New(Config{Text: text, Runs: runs, Vary: vary, Seed: 1}, s)
+	w, err := New(Config{Text: string(edit.WithEarlierFormat([]byte(text))), Runs: runs, Vary: vary, Seed: 1}, s)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,7 +89,7 @@ script: [{at: 0h, propose: truce, by: london}, {at: 1d, consent: truce, by: kyiv
 		t.Fatalf("%d examples: %v", len(examples), err)
 	}
 	for _, x := range examples {
-		s, err := scenarios.Parse(x.Name, []byte(x.Text))
+		s, err := scenarios.Parse(x.Name, edit.WithEarlierFormat([]byte(x.Text)))
 		if err != nil || len(s.Warnings) > 0 || !s.AnswersWait || !played(s).Held() {
 			t.Fatalf("the example does not play to its outcome: %v\n%s", err, x.Text)
 		}

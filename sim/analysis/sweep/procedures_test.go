@@ -6,6 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 )
@@ -31,11 +32,11 @@ script:
 
 func sweepOf(t *testing.T, text string, vary ...string) (*sweep.Sweep, error) {
 	t.Helper()
-	s, err := scenarios.Parse("slow.yaml", []byte(text))
+	s, err := scenarios.Parse("slow.yaml", edit.WithEarlierFormat([]byte(text)))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return sweep.New(sweep.Config{Text: text, Vary: vary, Seed: 1, Runs: 60, Direct: true}, s)
+	return sweep.New(sweep.Config{Text: string(edit.WithEarlierFormat([]byte(text))), Vary: vary, Seed: 1, Runs: 60, Direct: true}, s)
 }
 
 func TestProcedureAndWindow(t *testing.T) {

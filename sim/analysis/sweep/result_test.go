@@ -8,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 	"github.com/parley-sim/parley/sim/report/chart"
@@ -40,7 +41,7 @@ plans: {deal: {terms: {x: true}}, other: {terms: {x: true}}}
 		{"never proposed", "{at: 0h, say: hello, by: a}", sweep.Recorded, sweep.NeverProposed, "", ""},
 	} {
 		src := head + "script: [" + c.script + "]\nexpect: [{plan: deal, outcome: adopted}]\n"
-		s, err := scenarios.Parse("apart.yaml", []byte(src))
+		s, err := scenarios.Parse("apart.yaml", edit.WithEarlierFormat([]byte(src)))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -87,7 +88,7 @@ script: [{propose: p, terms: {x: y}, by: c}, `
 		{"{crash: d}", "a b d e"},
 	} {
 		src := head + c.script + "]\n"
-		s, err := scenarios.Parse("lost.yaml", []byte(src))
+		s, err := scenarios.Parse("lost.yaml", edit.WithEarlierFormat([]byte(src)))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 )
@@ -25,7 +26,7 @@ func newSweep(t testingT, runs int, seed int64, direct bool, vary ...string) (*s
 	if err != nil {
 		t.Fatalf("%v", err)
 	}
-	s, err := scenarios.Parse("month.yaml", text)
+	s, err := scenarios.Parse("month.yaml", edit.WithEarlierFormat(text))
 	if err != nil {
 		t.Fatalf("%v", err)
 	}
@@ -197,7 +198,7 @@ func TestVaryErrors(t *testing.T) {
 func TestOptionsWithCommas(t *testing.T) {
 	src := "scenario: commas\ncapitals: {a: , b: }\nterms:\n  seat: {choice: [\"Geneva, in the old town\", Geneva, \"in the old town\", \"one: two\", \"[x\"]}\n" +
 		"procedures: {p: {stages: [{name: s, rule: {yes: 2}, window: 1d}]}}\nplans: {deal: {terms: {seat: Geneva}}}\nscript: [{at: 0h, propose: deal, by: a}]\n"
-	s, err := scenarios.Parse("commas.yaml", []byte(src))
+	s, err := scenarios.Parse("commas.yaml", edit.WithEarlierFormat([]byte(src)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -235,7 +236,7 @@ func TestOptionsWithCommas(t *testing.T) {
 func TestManySets(t *testing.T) {
 	src := "scenario: sets\ncapitals: {a: , b: , c: , d: , e: , f: , g: , h: }\nterms: {guards: {set: [a, b, c, d, e, f, g, h]}}\n" +
 		"procedures: {p: {stages: [{name: s, rule: {yes: 2}, window: 1d}]}}\nplans: {deal: {terms: {guards: [a]}}}\nscript: [{at: 0h, propose: deal, by: a}]\n"
-	s, err := scenarios.Parse("sets.yaml", []byte(src))
+	s, err := scenarios.Parse("sets.yaml", edit.WithEarlierFormat([]byte(src)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -290,7 +291,7 @@ func TestNewErrors(t *testing.T) {
 	}
 	notRandom := "scenario: still\ncapitals: {a: , b: }\nterms: {x: {flag: true}}\nprocedures: {p: {stages: [{name: s, rule: {yes: 2}, window: 1d}]}}\n" +
 		"plans: {deal: {terms: {x: true}}}\nscript: [{at: 0h, propose: deal, by: a}]\n"
-	s, err := scenarios.Parse("still.yaml", []byte(notRandom))
+	s, err := scenarios.Parse("still.yaml", edit.WithEarlierFormat([]byte(notRandom)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -353,7 +354,7 @@ func TestFaultsOfScript(t *testing.T) {
 		{"cuts", "partition: [[a, b], [c]]", "[{a b} {b a}]"},
 		{"cuts", "partition: [[a], [b]]", "[{a c} {c a}] [{b c} {c b}]"},
 	} {
-		s, err := scenarios.Parse("-", []byte("scenario: faults\nhorizon: 50d\ncapitals: {a: , b: , c: }\nscript: [{at: 1h, "+c.script+"}]\n"))
+		s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte("scenario: faults\nhorizon: 50d\ncapitals: {a: , b: , c: }\nscript: [{at: 1h, "+c.script+"}]\n")))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -6,6 +6,7 @@ import (
 	"log"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/why"
 )
@@ -22,7 +23,7 @@ procedures: {talks: {stages: [{members: [kyiv, moscow], rule: unanimous, window:
 plans: {truce: {terms: {watched_by: nato}}}
 script: [{at: 0h, propose: truce, by: london}]
 `)
-	scenario, err := scenarios.Parse("talks.yaml", text)
+	scenario, err := scenarios.Parse("talks.yaml", edit.WithEarlierFormat(text))
 	if err != nil {
 		log.Fatal(err)
 	}

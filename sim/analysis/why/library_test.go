@@ -25,7 +25,7 @@ func openScenario(t *testing.T, id string) (*model.Scenario, []byte) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := scenarios.Parse(file, src)
+	s, err := scenarios.Parse(file, edit.WithEarlierFormat(src))
 	if err != nil {
 		t.Fatal(err)
 	}

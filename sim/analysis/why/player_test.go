@@ -43,7 +43,7 @@ var virtualTime sync.Mutex
 
 func parse(t testing.TB, text string) *model.Scenario {
 	t.Helper()
-	s, err := scenarios.Parse("-", []byte(text))
+	s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(text)))
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}

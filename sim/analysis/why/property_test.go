@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/why"
 )
@@ -69,7 +70,7 @@ func TestRandomScenarios(t *testing.T) {
 	checked, flips := 0, 0
 	rapid.Check(t, func(r *rapid.T) {
 		text := drawScenario(r)
-		if _, err := scenarios.Parse("-", []byte(text)); err != nil {
+		if _, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(text))); err != nil {
 			r.Skip(err.Error()) // for example, the rule can never be met
 		}
 		a := explain(t, testPlayer{t, sim.Direct}, text, why.Options{Limit: 25})

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 )
 
@@ -20,7 +21,7 @@ func TestRuleYAML(t *testing.T) {
 		for i, r := range rules {
 			fmt.Fprintf(&b, "  p%d: {stages: [{rule: %s}]}\n", i, r)
 		}
-		s, err := scenarios.Parse("-", []byte(b.String()))
+		s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(b.String())))
 		if err != nil {
 			t.Fatalf("%v\n%s", err, b.String())
 		}

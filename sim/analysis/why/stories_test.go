@@ -109,7 +109,7 @@ func (s story) explain(plan string) (a *why.Answer, parts int) {
 		t.Fatal(err)
 	}
 	for _, part := range why.PartsOf(s.scenario, s.run, o, a) {
-		changed, err := scenarios.Parse("-", []byte(part.File))
+		changed, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(part.File)))
 		if err != nil {
 			continue // the other changes need this one to give a valid file
 		}

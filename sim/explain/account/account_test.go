@@ -8,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/bubble"
 	"github.com/parley-sim/parley/sim/explain/account"
@@ -35,7 +36,7 @@ script:
 
 func playText(t *testing.T, text string) *sim.Report {
 	t.Helper()
-	s, err := scenarios.Parse("s.yaml", []byte(text))
+	s, err := scenarios.Parse("s.yaml", edit.WithEarlierFormat([]byte(text)))
 	if err != nil {
 		t.Fatal(err)
 	}

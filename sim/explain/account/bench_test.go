@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
 )
@@ -30,7 +31,7 @@ script:
 		{"one-of-three-on-raft", "  - {at: 5h, drop: [east, west], rate: 30%, for: 2h}\n  - {at: 9h, isolate: south, for: 5d}\n", 1},
 	} {
 		b.Run(c.name, func(b *testing.B) {
-			s, err := scenarios.Parse("s.yaml", []byte(talks+c.faults))
+			s, err := scenarios.Parse("s.yaml", edit.WithEarlierFormat([]byte(talks+c.faults)))
 			if err != nil {
 				b.Fatal(err)
 			}

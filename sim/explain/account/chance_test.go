@@ -11,6 +11,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/simtest/depth"
@@ -181,7 +182,7 @@ func (x amendedTalks) couldDiffer(t *testing.T, played, faultless *sim.Report, p
 
 func playDirect(t *testing.T, text string) *sim.Report {
 	t.Helper()
-	s, err := scenarios.Parse("s.yaml", []byte(text))
+	s, err := scenarios.Parse("s.yaml", edit.WithEarlierFormat([]byte(text)))
 	if err != nil {
 		t.Fatal(err)
 	}

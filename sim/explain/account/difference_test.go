@@ -6,6 +6,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -98,9 +99,9 @@ func TestTheFirstPartyIsMarkedWithItsLastHindrance(t *testing.T) {
 }
 
 func TestWhoTurnsAVote(t *testing.T) {
-	s, err := scenarios.Parse("s.yaml", []byte(`capitals: [north, south, isle]
+	s, err := scenarios.Parse("s.yaml", edit.WithEarlierFormat([]byte(`capitals: [north, south, isle]
 procedure: {window: 3d, rule: {consent_of: [north, south]}}
-plans: {truce: {terms: [Stop firing]}}`))
+plans: {truce: {terms: [Stop firing]}}`)))
 	if err != nil {
 		t.Fatal(err)
 	}

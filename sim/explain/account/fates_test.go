@@ -7,6 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
@@ -23,7 +24,7 @@ func TestEachMoveHasOneFateAndEachFaultOneEnd(t *testing.T) {
 		if seed%10 == 9 {
 			file = grown.Several(seed)
 		}
-		s, err := scenarios.Parse("talks.yaml", []byte(file))
+		s, err := scenarios.Parse("talks.yaml", edit.WithEarlierFormat([]byte(file)))
 		if err != nil {
 			t.Fatal(err)
 		}

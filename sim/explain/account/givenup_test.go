@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
 )
@@ -20,7 +21,7 @@ script:
   - {at: 0h, veto: dam, by: south, retry: false}
 `
 	for more, want := range map[string]int{"": 1, "  - {at: 2d, veto: dam, by: south}": 0} {
-		s, err := scenarios.Parse("dam.yaml", []byte(talks+more))
+		s, err := scenarios.Parse("dam.yaml", edit.WithEarlierFormat([]byte(talks+more)))
 		if err != nil {
 			t.Fatal(err)
 		}

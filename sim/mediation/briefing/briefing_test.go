@@ -10,6 +10,7 @@ import (
 
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 	"github.com/parley-sim/parley/sim/simtest/golden"
@@ -30,7 +31,7 @@ func load(t testing.TB, name string, oldNew ...string) *model.Scenario {
 
 func parse(t testing.TB, src string) *model.Scenario {
 	t.Helper()
-	s, err := scenarios.Parse("-", []byte(src))
+	s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(src)))
 	if err != nil {
 		t.Fatalf("%v\n%s", err, src)
 	}

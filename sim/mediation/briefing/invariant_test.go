@@ -11,6 +11,7 @@ import (
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/mediation/standing"
@@ -169,8 +170,8 @@ func checkTabled(t *testing.T, p *paper, run *sim.Report) {
 func TestVersionKeepsSecrets(t *testing.T) {
 	tried := uint64(0)
 	for seed := range seeds() / 2 {
-		a, errA := scenarios.Parse("-", []byte(randomScenario(seed, seed)))
-		b, errB := scenarios.Parse("-", []byte(randomScenario(seed, seed+1000)))
+		a, errA := scenarios.Parse("-", edit.WithEarlierFormat([]byte(randomScenario(seed, seed))))
+		b, errB := scenarios.Parse("-", edit.WithEarlierFormat([]byte(randomScenario(seed, seed+1000))))
 		if errA != nil || errB != nil {
 			continue
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
@@ -74,7 +75,7 @@ func eachScenario(t *testing.T, test func(*testing.T, *model.Scenario)) {
 	}
 	for seed, valid := uint64(0), uint64(0); valid < seeds(); seed++ {
 		src := randomScenario(seed, seed)
-		s, err := scenarios.Parse("-", []byte(src))
+		s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(src)))
 		if err != nil && seed > 20+3*valid { // the parser refuses some moves that can never be made
 			t.Fatalf("only %d of %d random scenarios are valid: %v", valid, seed, err)
 		} else if err == nil {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	doc "github.com/parley-sim/parley/sim/mediation/document"
 )
@@ -168,7 +169,7 @@ func eachTalks(t *testing.T, mirrored bool, test func(src string, s *model.Scena
 	failed := 0
 	for seed, valid := uint64(0), uint64(0); valid < seeds() && failed < 3; seed++ {
 		src := randomTalks(seed, mirrored)
-		s, err := scenarios.Parse("-", []byte(src))
+		s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(src)))
 		if err != nil && seed > 20+2*valid { // the parser refuses limits that contradict each other
 			t.Fatalf("only %d of %d files are valid: %v", valid, seed, err)
 		} else if err != nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/positions"
 	"github.com/parley-sim/parley/sim/policy"
@@ -25,7 +26,7 @@ func file(t testing.TB, name string) string {
 
 func parse(t *testing.T, src string) *model.Scenario {
 	t.Helper()
-	s, err := scenarios.Parse("-", []byte(src))
+	s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(src)))
 	if err != nil || len(s.Warnings) > 0 {
 		t.Fatalf("%v %v\n%s", err, s, src)
 	}

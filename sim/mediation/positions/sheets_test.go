@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/grid"
 	"github.com/parley-sim/parley/sim/mediation/positions"
@@ -129,7 +130,7 @@ func (c sheetCase) checkScenario(t testing.TB, text string) {
 	if testing.Short() { // parsing takes longer than all else
 		return
 	}
-	if _, err := scenarios.Parse("-", []byte(text)); err != nil {
+	if _, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(text))); err != nil {
 		t.Errorf("%s\n%v\n%s", c.input, err, text)
 	}
 }
@@ -148,7 +149,7 @@ func scenarioOf(t testing.TB, text string) *model.Scenario {
 	if !strings.Contains(text, "\nprocedures:") {
 		text += "procedures: {signing: {stages: [{members: [north, south], rule: unanimous, window: 5d}]}}\n"
 	}
-	s, err := scenarios.Parse("-", []byte(text))
+	s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(text)))
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}

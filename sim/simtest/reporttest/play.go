@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
@@ -19,7 +20,7 @@ import (
 // Parse returns the scenario that a text describes.
 func Parse(t *testing.T, src string) *model.Scenario {
 	t.Helper()
-	s, err := scenarios.Parse("test.yaml", []byte(src))
+	s, err := scenarios.Parse("test.yaml", edit.WithEarlierFormat([]byte(src)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -49,7 +50,7 @@ func PlayDirect(t *testing.T, name string) *report.Run {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := scenarios.Parse(file, src)
+	s, err := scenarios.Parse(file, edit.WithEarlierFormat(src))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -77,7 +78,7 @@ func PlayOnMachines(t *testing.T, src string) *report.Run {
 // PlayWritten plays a file with its faults, on Raft if that is asked for or needed.
 func PlayWritten(t testing.TB, file string, onRaft bool) *sim.Report {
 	t.Helper()
-	s, err := scenarios.Parse("", []byte(file))
+	s, err := scenarios.Parse("", edit.WithEarlierFormat([]byte(file)))
 	if err != nil {
 		t.Fatalf("%v\n%s", err, file)
 	}
@@ -101,7 +102,7 @@ func PlayWritten(t testing.TB, file string, onRaft bool) *sim.Report {
 // RunOfText plays the text of a scenario on a backend. All checks must hold.
 func RunOfText(t *testing.T, file string, on sim.Backend) *report.Run {
 	t.Helper()
-	s, err := scenarios.Parse("talks.yaml", []byte(file))
+	s, err := scenarios.Parse("talks.yaml", edit.WithEarlierFormat([]byte(file)))
 	if err != nil {
 		t.Fatalf("%v\n%s", err, file)
 	}

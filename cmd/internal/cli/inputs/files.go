@@ -13,6 +13,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/worker"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/support/textfile"
@@ -29,6 +30,9 @@ type Source struct {
 	Text []byte // the scenario in YAML, as it was read, but in UTF-8
 
 	Original *Source // without the steps of --with; nil if there are none
+
+	Earlier   *Source        // as format 1, if the file has no "format" line and 0.20.0 read it so; Text then has that line added
+	AsWritten *worker.Result // the run on nodes, if the check of the format needed it
 
 	Vote *edit.ChangedVote // what --rule, --veto and --window have changed; nil without these flags
 }
@@ -63,10 +67,16 @@ func Read(e *console.Env, name string) (*Source, error) {
 		saved, _ := textfile.Decode(text) // Parse has decoded it, too
 		text = []byte(saved.Text)
 	}
-	if err == nil {
-		fitWarningsToExercise(s)
+	if _, isInFile := errors.AsType[*model.Errors](err); isInFile && exerciseOf(file) != nil {
+		if saved, err := Stored(file, text); err == nil {
+			return saved, nil
+		}
 	}
-	return &Source{Scenario: s, Text: text}, err
+	if err != nil {
+		return nil, err
+	}
+	fitWarningsToExercise(s)
+	return withOneReading(e, &Source{Scenario: s, Text: text})
 }
 
 // ErrorText formats an error from [Read]. An error inside a file starts with its position, so that editors can find it.

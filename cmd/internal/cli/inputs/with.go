@@ -30,6 +30,9 @@ func LoadWith(e *console.Env, c *cli.Context, names ...string) ([]*Source, error
 		if sources[i], err = withFlags(c, own); err != nil {
 			return nil, err
 		}
+		if sources[i] != own {
+			NoteFormat(e, own)
+		}
 		fitWarningsToExercise(sources[i].Scenario)
 		warnOfChanges(e, own, sources[i])
 	}

@@ -102,6 +102,9 @@ func (p *Pool) play(ctx context.Context, j *Job, progress func(done float64)) Re
 	if err := ctx.Err(); err != nil {
 		return Result{Err: err}
 	}
+	if j.Played != nil {
+		return *j.Played
+	}
 	if j.On == sim.Cluster {
 		return j.play(ctx, p.node, progress)
 	}

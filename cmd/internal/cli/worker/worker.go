@@ -46,6 +46,8 @@ type Job struct {
 
 	// Watch keeps the events of the nodes without a trace: see [Result.Events].
 	Watch bool `json:",omitempty"`
+
+	Played *Result `json:"-"` // the result, if the same run was played before
 }
 
 // answer is a message from a worker. During a run, answers say how much of the scenario time has

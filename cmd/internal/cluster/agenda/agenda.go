@@ -27,7 +27,7 @@ func FoundOnAllPlans(s *model.Scenario, src []byte) *model.Scenario {
 }
 
 func found(s *model.Scenario, src []byte, plansOf func(*model.Scenario) []model.Plan) *model.Scenario {
-	read := scenarios.ParseAgenda(s.File, src)
+	read := scenarios.ParseAgenda(s.Origin, s.File, src)
 	if read == nil {
 		return s
 	}
@@ -60,7 +60,7 @@ func Under(stored *terms.Charter, s *model.Scenario, src []byte) *model.Scenario
 	if stored == nil || !stored.Rules().HasOpenAgenda() {
 		return scenarios.UnderCharter(s, stored, src)
 	}
-	return onto(stored, cmp.Or(scenarios.ParseAgenda(s.File, src), s))
+	return onto(stored, cmp.Or(scenarios.ParseAgenda(s.Origin, s.File, src), s))
 }
 
 // rewriterOnto gives the terms and values of a file the names that they have on an open agenda.

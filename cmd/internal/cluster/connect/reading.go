@@ -53,6 +53,9 @@ func ScenarioOf(e *console.Env, c *cli.Context, s *Session) (*model.Scenario, er
 		if err != nil {
 			return nil, err
 		}
+		if file.Earlier != nil && s.Charter != nil && !s.Charter.Rules().HasOpenAgenda() {
+			file = file.Earlier // either its terms are declared, or the cluster has inferred them as format 1 does
+		}
 		return agenda.Under(s.Charter, file.Scenario, file.Text), nil
 	}
 	text, file, err := host.Scenario(cmp.Or(s.Folder, s.Config.IdentityFolder()))

@@ -1,6 +1,7 @@
 package keep
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/parley-sim/parley/cmd/internal/cluster/agenda"
@@ -16,7 +17,7 @@ func Public(s *model.Scenario) (text string, plans []string) {
 	declare(all, nil)
 	c := &all.Charter
 	lines := mapping{"# The capitals, rules and plans of the cluster. Every capital has this file."}
-	lines.add("format", terse.Only(c.Rules().HasOwnWords(), "2"))
+	lines.add("format", cmp.Or(terse.Only(c.Rules().HasOwnWords(), "2"), "1"))
 	lines.add("scenario", word(c.Conference))
 	lines.addCalendar(c)
 	lines.addCharter(c)

@@ -163,6 +163,8 @@ func (t *Typed) Text(withVersions bool) string {
 	if c.Rules().HasOwnWords() {
 		lines.add("format", "2")
 		lines.add("answers_wait", "false") // each move was made when it was typed
+	} else {
+		lines.add("format", "1")
 	}
 	title := "Moves entered in " + c.Conference
 	if len(t.LeftOut) > 0 { // a report shows the title, but not the comments

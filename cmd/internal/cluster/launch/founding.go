@@ -141,6 +141,16 @@ func UnderCharter(conference *host.Conference, given *inputs.Source) (*model.Sce
 	return now, conference.CheckCharter(&charter)
 }
 
+// ReadingFor returns a file without a "format" line as format 1, if a cluster was created from that reading.
+func ReadingFor(conference *host.Conference, given *inputs.Source) *inputs.Source {
+	if given.Earlier != nil {
+		if _, err := UnderCharter(conference, given.Earlier); err == nil {
+			return given.Earlier
+		}
+	}
+	return given
+}
+
 // TakeOver gives a conference the plans of an edited file, if that has the same charter.
 func TakeOver(e *console.Env, conference *host.Conference, given *inputs.Source) error {
 	now, err := UnderCharter(conference, given)

@@ -45,6 +45,7 @@ func InitCommand(e *console.Env) *cli.Command {
 			if err != nil {
 				return err
 			}
+			inputs.NoteFormat(e, s)
 			places, err := readHosts(c.String("hosts"), &s.Charter)
 			if err != nil {
 				return err

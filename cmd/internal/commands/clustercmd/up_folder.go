@@ -75,6 +75,7 @@ func conference(ctx context.Context, e *console.Env, c *cli.Context) (*host.Conf
 			if err != nil {
 				return nil, nil, err
 			}
+			inputs.NoteFormat(e, s)
 			launch.WarnOfPrivateDrafts(e, s)
 			_ = notes.Begin(folder) // if this fails, parley record --keep says so
 			return made, nil, made.AllowFaults()
@@ -87,6 +88,7 @@ func conference(ctx context.Context, e *console.Env, c *cli.Context) (*host.Conf
 		s = nil // the cluster keeps its own scenario
 	}
 	if err == nil && s != nil {
+		s = launch.ReadingFor(conference, s)
 		_, err = launch.UnderCharter(conference, s)
 	}
 	if err == nil {

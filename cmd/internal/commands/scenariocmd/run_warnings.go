@@ -1,7 +1,6 @@
 package scenariocmd
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,10 +9,8 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
-	"github.com/parley-sim/parley/cmd/internal/cli/worker"
 	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -39,11 +36,8 @@ func printWarnings(e *console.Env, run *report.Run, all []model.Problem) {
 
 // printSurprises tells where a run did not go as its file says. It returns those warnings of the file
 // that have not been told: by it, or when the file was loaded.
-func printSurprises(ctx context.Context, e *console.Env, s *inputs.Source, run *report.Run) []model.Problem {
+func printSurprises(e *console.Env, s *inputs.Source, run *report.Run) []model.Problem {
 	all, untold := report.Warnings(run, s.Text)
-	if w := report.OldDefault(ctx, run, s.Text); w != nil {
-		all = append(all, *w)
-	}
 	for _, alike := range groupWarnings(all, func(w report.Warning) string { return w.Cure }) {
 		printWarning(e, s.File, alike...)
 	}
@@ -94,20 +88,6 @@ func otherPlaces(same []report.Warning) string {
 		return ""
 	}
 	return " (also " + text.Join(slices.Compact(places), "and") + ")"
-}
-
-// printOldDefault gives the warning of parley run about "format: 2", for a command that prints no run.
-func printOldDefault(ctx context.Context, e *console.Env, s *inputs.Source, seed int64, on sim.Backend) {
-	if !report.UsesOldDefaults(s.Scenario, s.Text) {
-		return
-	}
-	played := e.Pool.Play(ctx, &worker.Job{Scenario: s.Scenario, Seed: &seed, On: on})
-	if played.Err != nil { // the command's own runs report that
-		return
-	}
-	if w := report.OldDefault(ctx, &report.Run{Scenario: s.Scenario, Report: played.Report}, s.Text); w != nil {
-		printWarning(e, s.File, *w)
-	}
 }
 
 // printObjectionNote says that the flags have turned a veto into an objection, if the output has no heading that says so.

@@ -100,7 +100,7 @@ func runSweep(e *console.Env, c *cli.Context) error {
 	} else {
 		player = onRaft(e, w)
 	}
-	printOldDefault(c.Context, e, s, s.Seed, backendOf(w))
+	inputs.NoteFormat(e, s)
 	return summarize(e, c, w, shard, func(played int, emit func(*sweep.Result) error) error {
 		return w.PlayRest(c.Context, shard, played, c.Int("workers"), w.WithoutRepeats(player), emit)
 	})

@@ -124,7 +124,7 @@ func editsFor(s *model.Scenario, r exercises.Run, expect []exercises.Line) (edit
 
 // applyEdits makes edits to a file, one after the other, and parses the result.
 func applyEdits(name string, file []byte, edits []edit.Edit) (text string, s *model.Scenario, err error) {
-	text = string(file)
+	text = string(edit.WithEarlierFormat(file))
 	for _, e := range edits {
 		if text, err = edit.Locate(name, []byte(text)).Edited(e); err != nil {
 			return "", nil, err

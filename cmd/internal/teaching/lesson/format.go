@@ -13,7 +13,7 @@ import (
 // The key "format" chooses defaults. These belong to the exercise, so a student's line changes no grade.
 
 func formatOf(file []byte) string {
-	written, _ := edit.Locate("", file).Written("format")
+	written, _ := edit.Locate("", edit.WithEarlierFormat(file)).Written("format")
 	return cmp.Or(written.Word, "1")
 }
 

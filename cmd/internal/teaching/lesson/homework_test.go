@@ -121,8 +121,8 @@ func TestRunsAdviseNothingForbidden(t *testing.T) {
 		run := &report.Run{Scenario: s, On: r.On, Report: r}
 		warnings, _ := report.Warnings(run, l.Files[l.Edit])
 		namesKey := slices.ContainsFunc(warnings, func(w report.Warning) bool { return strings.Contains(w.Cure, "answers_wait") })
-		if old := report.OldDefault(t.Context(), run, l.Files[l.Edit]); old != nil || namesKey {
-			t.Errorf("the run of %s warns: %v %v", l.ID, warnings, old)
+		if namesKey {
+			t.Errorf("the run of %s warns: %v", l.ID, warnings)
 		}
 		for _, step := range report.Steps(run) {
 			if strings.Contains(step.Text, "answers_wait") {

@@ -11,3 +11,4 @@ procedures:
         window: 10d # it never ends, since the stage has no days
 plans: {truce: {title: The truce, terms: {buffer: 20 km}}}
 script: [{at: 0h, propose: truce, by: london}]
+format: 1

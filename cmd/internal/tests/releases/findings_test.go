@@ -4,6 +4,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/parley-sim/parley/scenarios/edit"
 )
 
 // TestFindingsOfStress plays the files that `stress --out` of 0.6.0 wrote. Each expects the outcome
@@ -14,7 +16,7 @@ func TestFindingsOfStress(t *testing.T) {
 	}
 	checkout, err := filepath.Abs("../../../..")
 	check(t, err)
-	u := user{build(t, checkout), t, checkout}
+	u := user{build(t, checkout), t, t.TempDir()}
 	files, err := filepath.Glob(filepath.Join(checkout, "cmd/internal/tests/releases/testdata/stress/*/*.yaml"))
 	check(t, err)
 	if len(files) == 0 {
@@ -25,6 +27,11 @@ func TestFindingsOfStress(t *testing.T) {
 		hashes[line] = true
 	}
 	for _, file := range files {
+		written, err := os.ReadFile(file)
+		check(t, err)
+		checkWithoutFormat(u, filepath.Base(file), written)
+		file = filepath.Join(u.folder, filepath.Base(file))
+		check(t, os.WriteFile(file, edit.WithEarlierFormat(written), 0o600))
 		out, errs, status := u.try("run", file, "--json")
 		if status != 0 {
 			t.Errorf("%s has the status %d\n%s", file, status, errs)

@@ -12,19 +12,19 @@ import (
 // testPrograms compares all that the latest release offers to programs.
 func testPrograms(t *testing.T, commit string, release, present version) {
 	was := cachedAnswers(t, release, func() offer { return answersOf(t, release, release) })
-	compare(t, commit, release, was, answersOf(t, present, release))
+	compare(t, commit, release, was, answersOf(t, present, withFormatLines(t, release, present)))
 }
 
 // testOutcomes compares only what comes of the scenario files of an earlier release.
 func testOutcomes(t *testing.T, commit string, release, present version) {
-	play := func(v version) offer {
+	play := func(v, release version) offer {
 		o := offer{}
 		o.addScenarios(newUser(t, v), filepath.Join(release.source, "scenarios"))
 		return o
 	}
-	was := cachedAnswers(t, release, func() offer { return play(release) })
+	was := cachedAnswers(t, release, func() offer { return play(release, release) })
 	maps.DeleteFunc(was, func(line string, _ bool) bool { return !scenarioLine.MatchString(line) })
-	compare(t, commit, release, was, play(present))
+	compare(t, commit, release, was, play(present, withFormatLines(t, release, present)))
 }
 
 // compare reports the answers of a release that no longer hold, unless exceptions.txt has them.

@@ -76,11 +76,12 @@ type Engine struct {
 	film   func(*trace.Run) recap.Film // describes a run for the page that shows it
 	list   func() (*List, error)       // returns the examples and exercises
 
-	readings *readings
-	stages   stage.House
-	puzzles  progress.Keeper
-	gestures atomic.Int32 // how many are being played; a strip waits for them
-	strips   atomic.Int64 // how many were asked for; only the last is finished
+	readings  *readings
+	savedWork *readings // of the files of exercises
+	stages    stage.House
+	puzzles   progress.Keeper
+	gestures  atomic.Int32 // how many are being played; a strip waits for them
+	strips    atomic.Int64 // how many were asked for; only the last is finished
 
 	mu      sync.Mutex         // protects the fields below
 	running context.Context    // ends when the next question "stop" comes
@@ -93,7 +94,7 @@ type Engine struct {
 // New returns an engine. The player runs scenarios on machines. The function film describes a run
 // for the page that shows it: see page.Film. Both can be nil if nothing is run on machines.
 func New(player Player, film func(*trace.Run) recap.Film) *Engine {
-	e := &Engine{player: player, film: film, list: sync.OnceValues(list), readings: &readings{}}
+	e := &Engine{player: player, film: film, list: sync.OnceValues(list), readings: &readings{}, savedWork: &readings{origin: model.StoredUpTo20}}
 	e.running, e.stop = context.WithCancel(context.Background())
 	return e
 }
@@ -114,8 +115,8 @@ type question struct {
 	Typed  bool     `json:"typed"`  // for "tries": the values are typed into the file, so no working text is made
 	Plans  []string `json:"plans"`  // for "compare": the ids of two plans
 	Lines  []string `json:"lines"`  // for "values": what somebody has typed as the values of a term
-	Format string   `json:"format"` // for "export": see [ExportOptions]
-	For    string   `json:"for"`    // likewise
+	Format string   `json:"format"` // for "export": see [ExportOptions]; for "format": 1 or 2
+	For    string   `json:"for"`    // for "export"
 	Stop   bool     `json:"stop"`   // for "bargain": the capitals no longer do
 	Bytes  []byte   `json:"bytes"`  // for "open": a file, or pasted cells; for "encode": the file as it was opened
 	Name   string   `json:"name"`   // for "open": the name of the file; "" for pasted cells
@@ -145,12 +146,12 @@ type question struct {
 // runs programs. In errors, the file is called "the scenario", because a question does not have the
 // file's name.
 func parse(text string) (s *model.Scenario, mistakes []model.Problem) {
-	whole, mistakes := parseWhole(text)
+	whole, mistakes := parseWhole(model.OwnFile, text)
 	return withoutExtras(whole), mistakes
 }
 
-func parseWhole(text string) (*model.Scenario, []model.Problem) {
-	s, err := scenarios.Parse("-", []byte(text))
+func parseWhole(origin model.Origin, text string) (*model.Scenario, []model.Problem) {
+	s, err := scenarios.ParseFrom(origin, "-", []byte(text))
 	if wrong, ok := errors.AsType[*model.Errors](err); ok {
 		return nil, wrong.Problems
 	}
@@ -163,6 +164,7 @@ func withoutExtras(whole *model.Scenario) *model.Scenario {
 		return nil
 	}
 	s := *whole
+	s.Format1 = nil // see Engine.checkFormat
 	s.File, s.Expect, s.Parties = "the scenario", nil, slices.Clone(s.Parties)
 	for i := range s.Parties {
 		if p := s.Parties[i].Policy; p != nil && len(p.Program) > 0 {
@@ -216,7 +218,11 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 				"Please report it and attach the scenario file (see “Report a bug” in Parley's CONTRIBUTING.md)", r)
 		}
 	}()
-	if q.read(e.readings); q.Work != nil {
+	if q.Work == nil {
+		q.read(e.readings)
+		e.checkFormat(ctx, q)
+	} else {
+		q.read(e.savedWork)
 		if q.lesson, err = e.lessonOf(q.Work); err != nil {
 			return nil, err
 		}
@@ -240,6 +246,7 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 		"form":     func() (any, error) { return showForm(q) },                  // the file as a form
 		"play":     func() (any, error) { return e.whatIf(ctx, q) },             // the run on nodes after a gesture, and the gestures that it allows
 		"encode":   func() (any, error) { return encode(q) },                    // the file with the line ends that it had
+		"format":   func() (any, error) { return withFormat(q) },                // the file with a "format" line
 		"run":      func() (any, error) { return e.run(ctx, q) },                // how the scenario ends on machines
 		"page":     func() (any, error) { return e.page(ctx, q) },               // the page that shows the run on machines, as an HTML file
 		"why":      func() (any, error) { return e.why(ctx, q, progress) },      // changes that would lead to another outcome
@@ -252,7 +259,7 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 	switch {
 	case ask == nil:
 		return nil, fmt.Errorf(`unknown request %q (expected a name such as "quick", "form" or "run")`, name)
-	case q.s == nil && !slices.Contains([]string{"stop", "list", "quick", "board", "values", "open", "encode", "exercise"}, name):
+	case q.s == nil && !slices.Contains([]string{"stop", "list", "quick", "board", "values", "open", "format", "encode", "exercise"}, name):
 		return nil, errMistake
 	case q.keepsBack() && (name == "why" || name == "export" && q.Format != "csv" && q.Format != "xlsx"):
 		return nil, errKeptBack
@@ -380,6 +387,7 @@ func (e *Engine) Opening(ctx context.Context, text, file string) (*Opening, erro
 	o := &Opening{Text: text, File: file, List: list}
 	q := &question{Text: text, Places: true}
 	q.read(e.readings)
+	e.checkFormat(ctx, q)
 	if o.Quick, err = quick(ctx, q); err != nil {
 		return nil, err
 	}

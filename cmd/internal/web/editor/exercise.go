@@ -138,7 +138,7 @@ func predict(l *exercises.Lesson, w *lesson.Work) error {
 
 // check plays and grades the file, as `parley lesson check` does.
 func (e *Engine) check(ctx context.Context, l *exercises.Lesson, w *lesson.Work, progress func(any)) (*lesson.Grade, error) {
-	if s, _ := parse(w.Text); s == nil {
+	if s, _ := parseWork(w.Text); s == nil {
 		return nil, errMistake
 	}
 	g, err := lesson.GradeFiles(ctx, l, w.Files(l), &checkPlayer{e, progress, 0}, lesson.Options{First: w.Predictions()})
@@ -193,7 +193,7 @@ var errProgram = errors.New("this exercise runs a program, so it is only availab
 
 // show returns what the page shows of an exercise: the task, and what the student has done so far.
 func show(l *exercises.Lesson, w *lesson.Work) *Exercise {
-	start, _ := parse(string(l.Files[l.Edit])) // the exercise's own file has no mistakes
+	start, _ := parseWork(string(l.Files[l.Edit])) // the exercise's own file has no mistakes
 	all := slices.Clone(l.Hints)
 	machines := slices.ContainsFunc(start.Script, func(step model.Step) bool { return step.Fault != nil })
 	logs := machines && (len(start.Plans) == 0 || !changesTexts(l))
@@ -255,7 +255,7 @@ func optionsOf(l *exercises.Lesson, q *exercises.Question) []recap.Value {
 	if len(all) > 0 || q.IsText() {
 		return all
 	}
-	s, _ := parse(string(l.Files[l.Edit])) // the exercise's own file has no mistakes
+	s, _ := parseWork(string(l.Files[l.Edit])) // the exercise's own file has no mistakes
 	most := len(s.Charter.Capitals)
 	for _, answer := range append(slices.Collect(maps.Keys(q.Feedback)), q.Answer) {
 		if n, err := strconv.Atoi(answer); err == nil && n > most {
@@ -348,4 +348,10 @@ func lineOf(t *lesson.Try, aboutMachines bool) Line {
 		line.Says = wording.Clean(t.Mistake)
 	}
 	return line
+}
+
+// parseWork is like parse, for the file of an exercise.
+func parseWork(text string) (*model.Scenario, []model.Problem) {
+	whole, mistakes := parseWhole(model.StoredUpTo20, text)
+	return withoutExtras(whole), mistakes
 }

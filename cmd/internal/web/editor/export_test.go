@@ -10,6 +10,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/web/editor"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/simtest/depth"
@@ -124,7 +125,7 @@ func TestSheetChangesItsScenario(t *testing.T) {
 	rows[0] += ",Isle,Second"
 	rows[1] += ",refuses,x"
 	got := reimport(t, strings.Join(rows, "\n"), text)
-	s, err := scenarios.Parse("-", []byte(got))
+	s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(got)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -186,7 +187,7 @@ func TestASheetHasOrNamesEachPartysLimits(t *testing.T) {
 			procedure := oneOf(r, "", "procedure: {rule: unanimous, members: [avel, borin], window: 5d}\n")
 			text += procedure + oneOf(r, "", "plans: {truce: {terms: {zone: wide}}}\n")
 			x := export(t, text, "csv", "")
-			back, err := scenarios.Parse("-", []byte(mustImport(t, x.Content, "").Text))
+			back, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(mustImport(t, x.Content, "").Text)))
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -11,6 +11,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/web/editor"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/policy"
@@ -279,7 +280,7 @@ func TestSamePositionsInEveryLayout(t *testing.T) {
 			if err != nil || x.Layout != layout {
 				t.Fatalf("seed %d: got %+v and the error %v, want the layout %s\n%s", seed, x, err, layout, src)
 			}
-			s, err := scenarios.Parse("-", []byte(x.Text))
+			s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(x.Text)))
 			if err != nil {
 				t.Fatalf("seed %d: %v", seed, err)
 			}
@@ -315,7 +316,7 @@ func (p *positionSet) checkExports(t *testing.T, seed uint64, scenario string) {
 	if err != nil {
 		t.Fatalf("seed %d: %v\n%q", seed, err, rows)
 	}
-	if s, _ := scenarios.Parse("-", []byte(whole.Text)); !slices.Equal(factsOf(s), p.facts) {
+	if s, _ := scenarios.Parse("-", edit.WithEarlierFormat([]byte(whole.Text))); !slices.Equal(factsOf(s), p.facts) {
 		t.Fatalf("seed %d: the export has other facts: %q", seed, rows)
 	}
 	for _, part := range [][][]string{rows, rows[:2+p.IntN(len(body))]} {

@@ -18,6 +18,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/web/editor"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
@@ -344,7 +345,7 @@ func TestNoCellIsLost(t *testing.T) {
 			}
 			continue
 		}
-		s, err := scenarios.Parse("-", []byte(x.Text))
+		s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(x.Text)))
 		if err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}

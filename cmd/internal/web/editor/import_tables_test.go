@@ -13,6 +13,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/web/editor"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim/mediation/positions"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
@@ -185,7 +186,7 @@ func FuzzLayouts(f *testing.F) {
 }
 
 func exportOf(t testing.TB, text, format, reader string) (*editor.Exported, error) {
-	s, err := scenarios.Parse("-", []byte(text))
+	s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(text)))
 	if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/web/editor"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim/mediation/positions"
 )
 
@@ -159,7 +160,7 @@ func TestWorkbookSheets(t *testing.T) {
 // TestWorkbookIsWritten opens the workbook with another reader, and lets it return.
 func TestWorkbookIsWritten(t *testing.T) {
 	text := strings.NewReplacer("1. Monitors", `"1.10"`, "a: UN", `a: "=1+1 <b> _x0041_"`).Replace(secondRound)
-	s, err := scenarios.Parse("-", []byte(text))
+	s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(text)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -209,7 +210,7 @@ func FuzzImport(f *testing.F) {
 		}
 		for _, into := range []string{"", secondRound} {
 			if x, err := editor.ImportFile(t.Context(), name, src, editor.ImportOptions{Name: "s", Into: into}); err == nil {
-				if _, err := scenarios.Parse("-", []byte(x.Text)); err != nil {
+				if _, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(x.Text))); err != nil {
 					t.Fatal(err)
 				}
 			}

@@ -7,6 +7,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/web/editor"
 	"github.com/parley-sim/parley/node/support/child"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 )
 
@@ -86,7 +87,7 @@ func TestOwnSheetsReturn(t *testing.T) {
 	t.Parallel()
 	for _, id := range scenarios.All() {
 		text := library(t, id)
-		s, err := scenarios.Parse("-", []byte(text))
+		s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(text)))
 		if err != nil {
 			t.Fatal(err)
 		}

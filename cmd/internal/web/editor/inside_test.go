@@ -5,6 +5,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
@@ -13,7 +14,7 @@ import (
 // Verdict parses and plays a file anew. It says what a mark says about a plan, and whether the run
 // has adopted it.
 func Verdict(ctx context.Context, text, plan string) (pass bool, says string, adopted bool, err error) {
-	s, err := scenarios.Parse("-", []byte(text))
+	s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(text)))
 	if err != nil {
 		return false, "", false, err
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/web/editor"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
@@ -88,7 +89,7 @@ func TestEveryMarkEqualsItsPress(t *testing.T) {
 	}
 	e := newEngine()
 	for name, text := range texts {
-		before, err := scenarios.Parse("-", []byte(text))
+		before, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(text)))
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
@@ -129,7 +130,7 @@ func TestPressChangesOneDraft(t *testing.T) {
 		for _, plan := range []string{"x", "y", "z"} {
 			text := strings.Replace(talks, "  x: {terms: {zone: small, size: 500}}\n", plans, 1)
 			got := ask(t, newEngine(), "edit", object{"text": text, "change": object{"plan": plan, "set": object{"zone": "large"}}})
-			s, err := scenarios.Parse("-", []byte(fmt.Sprint(got["text"])))
+			s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(fmt.Sprint(got["text"]))))
 			if err != nil {
 				t.Fatalf("%s in\n%s%v", plan, plans, got)
 			}

@@ -2,7 +2,10 @@ package editor
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"slices"
+	"strconv"
 	"sync"
 	"sync/atomic"
 
@@ -25,12 +28,16 @@ type reading struct {
 	whole       *model.Scenario // with its expectations and programs
 	hasPrograms bool
 
+	refusal atomic.Pointer[[]model.Problem] // see Engine.checkFormat; nil until that is known
+
 	playing sync.Mutex // protects run, so that two questions share one
 	run     *trace.Run // on nodes: see Engine.onNodes
 }
 
 // readings keeps the last few readings.
 type readings struct {
+	origin model.Origin
+
 	mu   sync.Mutex
 	last []*reading
 }
@@ -45,7 +52,7 @@ func (all *readings) of(text string) *reading {
 		return r
 	}
 	r := &reading{text: text, places: locate(text)}
-	r.whole, r.problems = parseWhole(text)
+	r.whole, r.problems = parseWhole(all.origin, text)
 	r.scenario = withoutExtras(r.whole)
 	r.hasPrograms = r.whole != nil && len(sim.Programs(r.whole)) > 0
 	if text != "" {
@@ -65,6 +72,46 @@ func (q *question) read(all *readings) {
 	if q.mistakes = q.reading.problems; q.reading.scenario != nil {
 		q.s = new(*q.reading.scenario)
 	}
+}
+
+// checkFormat treats a file as one with a mistake if it has no "format" line, and its two readings end differently.
+func (e *Engine) checkFormat(ctx context.Context, q *question) {
+	r := q.reading
+	if r.whole == nil || r.whole.Format1 == nil {
+		return
+	}
+	if r.refusal.Load() == nil {
+		err := sim.CheckFormat(ctx, r.whole, func(s *model.Scenario) (*sim.Report, error) {
+			format := 2
+			if s == r.whole.Format1 {
+				format = 1
+			}
+			run, err := e.player(ctx, s, edit.WithFormat([]byte(r.text), format))
+			if err != nil {
+				return nil, err
+			}
+			return run.Report, nil
+		})
+		var problems []model.Problem
+		if wrong, ok := errors.AsType[*model.Errors](err); ok {
+			problems = wrong.Problems
+		} else if err != nil { // the question was stopped
+			return
+		}
+		r.refusal.Store(&problems)
+	}
+	if problems := *r.refusal.Load(); problems != nil {
+		q.s, q.mistakes = nil, problems
+	}
+}
+
+// withFormat answers with the text that has the chosen "format" line.
+func withFormat(q *question) (map[string]string, error) {
+	format, err := strconv.Atoi(q.Format)
+	if err != nil {
+		return nil, fmt.Errorf("invalid format %q; use 1 or 2", q.Format)
+	}
+	return map[string]string{"text": string(edit.WithFormat([]byte(q.Text), format))}, nil
 }
 
 // file returns the text of a question, to be changed.

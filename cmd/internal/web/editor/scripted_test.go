@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/simtest/depth"
@@ -75,7 +76,7 @@ script:
 }
 
 func TestAPartysCopyHasNoReactions(t *testing.T) {
-	s, err := scenarios.Parse("pact.yaml", []byte(pact(t)))
+	s, err := scenarios.Parse("pact.yaml", edit.WithEarlierFormat([]byte(pact(t))))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,8 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 )
 
-const sheetTalks = `capitals: [oslo, lima, cairo, rome]
+const sheetTalks = `format: 1
+capitals: [oslo, lima, cairo, rome]
 procedure: {members: [oslo, lima, rome], rule: majority, veto: [lima, rome], window: 5d}
 plans:
   truce: {terms: {zone: 20 km, watch: UN}}
@@ -100,5 +101,22 @@ func TestAnAmendmentDropsATermThatOnlyItHas(t *testing.T) {
 	got := answerTo(t, "play", text, `"gesture": {"do": "turn", "verb": "amend", "step": 2, "term": "road", "drop": true}`)
 	if !strings.Contains(got, "set: {zone: 10 km}, by: oslo}") {
 		t.Errorf("got %.700s", got)
+	}
+}
+
+func TestARefusedFileIsOfferedBothLines(t *testing.T) {
+	const file = "capitals: [a, b]\nprocedure: {rule: unanimous, window: 5d}\nplans: {truce: {title: Truce}}\n" +
+		"script: [{at: day 1, propose: truce, by: [a, b]}]\n"
+	e := newEngine()
+	opening, err := e.Opening(t.Context(), file, "talks.yaml")
+	if got := string(encoded(t, opening.Board)); err != nil || !strings.Contains(got, `"formats":["1","2"]`) {
+		t.Fatalf("got %v and the board %s", err, got)
+	}
+	for format, want := range map[string]string{"1": "lapsed", "2": "adopted"} {
+		chosen := ask(t, e, "format", object{"text": file, "format": format})["text"]
+		got := string(encoded(t, ask(t, e, "quick", object{"text": chosen})))
+		if strings.Contains(got, `"formats"`) || !strings.Contains(strings.ToLower(got), want) {
+			t.Errorf("format %s: got %s, want %s", format, got, want)
+		}
 	}
 }

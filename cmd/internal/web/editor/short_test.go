@@ -5,11 +5,12 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 )
 
 func TestThePageKeepsAShortFileShort(t *testing.T) {
 	sentences := strings.Replace(scenarios.Starter, "{buffer: 20 km, monitors: UN}", "[No drones, Open the port]", 1)
-	old := strings.Replace(scenarios.Starter, "format: 2\n", "", 1)
+	old := strings.Replace(scenarios.Starter, "format: 2\n", "format: 1\n", 1)
 	for _, x := range []struct {
 		text   string
 		change object
@@ -36,7 +37,7 @@ func TestThePageKeepsAShortFileShort(t *testing.T) {
 
 func TestTheFormDeclaresTermsForANewValue(t *testing.T) {
 	got, err := fill(t, scenarios.Starter, "term:monitors", object{"values": list("UN", "OSCE", "AU")})
-	s, wrong := scenarios.Parse("-", []byte(got))
+	s, wrong := scenarios.Parse("-", edit.WithEarlierFormat([]byte(got)))
 	if err != "" || wrong != nil || len(s.Charter.Term("monitors").Options) != 3 || s.Plans[0].Draft.Terms[0].Value.Choice != "20 km" {
 		t.Errorf("got %s, %v:\n%s", err, wrong, got)
 	}

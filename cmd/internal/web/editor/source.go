@@ -28,6 +28,8 @@ type Problem struct {
 	Message string `json:"message"`
 	Warning bool   `json:"warning,omitempty"` // the file can be played although it has this problem
 	Cure    string `json:"cure,omitempty"`    // the word that was probably meant at this place; "" if this is not known
+
+	Formats []string `json:"formats,omitempty"` // the values of "format" that would cure it
 }
 
 // Fold is a group of lines that an editor can hide. The editor then shows only the first line and a
@@ -61,6 +63,12 @@ func problemsOf(all []model.Problem, warnings bool) []Problem {
 		x := Problem{Place: placeAt(p.Line, p.Pos), Message: wording.Clean(p.Text), Warning: warnings}
 		if p.Hint != "" {
 			x.Message += ". " + text.UpperFirst(wording.Clean(p.Hint))
+		}
+		if p.Detail.OffersFormat1 {
+			x.Formats = append(x.Formats, "1")
+		}
+		if p.Detail.OffersFormat2 {
+			x.Formats = append(x.Formats, "2")
 		}
 		_, rest := cut(p.Line, p.Pos.Column)
 		if p.Meant != "" && scenarios.Nearest(firstValue(rest), []string{p.Meant}) != "" {

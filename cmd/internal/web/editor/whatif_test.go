@@ -74,7 +74,8 @@ var ownFiles = map[string]string{
   at: 7d
   for: 12h # a comment at the length
 `,
-	"short": `name: Short
+	"short": `format: 1
+name: Short
 capitals: [north, south, east, west, isle]
 procedure: {rule: majority, veto: [south], window: 6d} # the vote
 plans: {truce: {terms: {buffer: 20 km, monitors: UN}}}
@@ -220,7 +221,7 @@ func TestGesturesChangeOneStep(t *testing.T) {
 
 func parsed(t *testing.T, file []byte) *model.Scenario {
 	t.Helper()
-	s, err := scenarios.Parse("the scenario", edit.WithID(file, "untitled"))
+	s, err := scenarios.Parse("the scenario", edit.WithEarlierFormat(edit.WithID(file, "untitled")))
 	if err != nil {
 		t.Fatalf("%v\n%s", err, file)
 	}
@@ -477,7 +478,7 @@ func TestAFaultDoesNotExplainAConsent(t *testing.T) {
 
 func TestBoardPromisesNothingDespiteFaults(t *testing.T) {
 	_, file, _ := scenarios.Open("one-month-truce")
-	longer := strings.NewReplacer("for: 18h", "for: 2d6h", "format: 2", "")
+	longer := strings.NewReplacer("for: 18h", "for: 2d6h", "format: 2", "format: 1")
 	question := object{"text": longer.Replace(string(file))}
 	e := newEngine()
 	if marks := string(encoded(t, ask(t, e, "tries", object{"text": string(file)}))); !strings.Contains(marks, `"pass":true`) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/web/editor"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
@@ -146,8 +147,8 @@ func TestPositions(t *testing.T) {
 			if got["error"] != nil {
 				t.Fatalf("seed %d, %s %s: %s: %v\n%s", seed, position, term, value, got["error"], text)
 			}
-			before, _ := scenarios.Parse("-", []byte(text))
-			after, _ := scenarios.Parse("-", []byte(got["text"].(string)))
+			before, _ := scenarios.Parse("-", edit.WithEarlierFormat([]byte(text)))
+			after, _ := scenarios.Parse("-", edit.WithEarlierFormat([]byte(got["text"].(string))))
 			for _, party := range []string{"p", "q"} {
 				for other, all := range values {
 					for _, v := range all {

@@ -58,7 +58,7 @@ func TestAnAnswerToALostProposalIsNotToldToStopWaiting(t *testing.T) {
 	}
 }
 
-func TestTheHeadRemarksOnFormatAndSeconds(t *testing.T) {
+func TestTheHeadRemarksOnSeconds(t *testing.T) {
 	const file = `scenario: s
 capitals: [north, south]
 procedures: {talks: {stages: [{members: [north, south], rule: unanimous}]}}
@@ -69,10 +69,8 @@ script: [{at: %s, propose: truce, by: north}]
 		run := play(t, "s.yaml", []byte(source))
 		run.Text = []byte(source)
 		page := renderPage(t, "", run)
-		for _, remark := range []string{`"caveat":"The file is read as format 1`, "none of the seconds shown"} {
-			if got := strings.Contains(string(page), remark); got != want {
-				t.Errorf("the page has %q: %t, for\n%s", remark, got, source)
-			}
+		if got := strings.Contains(string(page), "none of the seconds shown"); got != want {
+			t.Errorf("the page has the remark: %t, for\n%s", got, source)
 		}
 	}
 }

@@ -1,3 +1,4 @@
+format: 2
 scenario: valley
 title: A truce in the valley
 about: |

@@ -315,6 +315,8 @@ class Workbench {
     this.problems(problems);
     this.notices.set("event");
     if (this.openFile.wrong) {
+      const ofFormat = problems.find((p) => p.formats);
+      if (ofFormat) return this.offerFormats(ofFormat);
       const { line } = problems[0] ?? {};
       const place = line ? `Line ${line}` : "The file";
       const showing = this.openFile.quick ? " Showing the last valid outcome." : "";
@@ -340,6 +342,20 @@ class Workbench {
     if (!folds) return;
     this.editor.fold(folds);
     if (answer.cause) this.editor.show(answer.cause);
+  }
+
+  /**
+   * offerFormats shows why a file needs a "format" line, with a button for each line that would do.
+   * @param {{message: string, formats: string[]}} problem
+   */
+  offerFormats({ message, formats }) {
+    const add = (format) => this.attempt(async () => {
+      const before = this.editor.text;
+      const { text } = await this.ask("format", { text: before, format });
+      if (before === this.editor.text) this.editor.replace(text);
+    });
+    const buttons = Object.fromEntries(formats.map((format) => [`Add “format: ${format}”`, () => add(format)]));
+    this.notices.set("mistake", { words: `${message[0].toUpperCase()}${message.slice(1)}.`, buttons });
   }
 
   /** explain shows on Run what would change the outcome of the plan that is open. */

@@ -22,3 +22,4 @@ expect:
   - hello # error: expect[20]: an expectation must be a mapping
   - {refused: veto, within: 3d} # error: expect[21].within: unknown key "within" in an expectation with "refused" (available:
   - {plan: peace, outcome: adopted, not: never} # error: expect[22].not: expected true or false, got "never"
+format: 1

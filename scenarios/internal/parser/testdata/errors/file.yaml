@@ -50,5 +50,6 @@ script:
   - {at: [1d], say: x, by: kyiv} # error: script[6].at: expected a single value, got a list
   - {at: , say: x, by: kyiv} # error: script[7].at: missing value
   - {at: 2025-3-55, say: x, by: kyiv} # error: script[8].at: invalid date "2025-3-55": that day does not exist
+format: 1
 ---
 script: {at: 0h} # error: script: the script must be a list of steps such as - {at: 6h, consent: truce, by: kyiv}, not a mapping

@@ -52,3 +52,4 @@ deals:
     - force # error: deals.require[7]: a constraint must be a mapping, not "force" (available keys: if
 ---
 deals: [force] # error: deals: deals must be a mapping, not a list (available keys: require)
+format: 1

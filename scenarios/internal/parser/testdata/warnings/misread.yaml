@@ -30,6 +30,7 @@ about: >
   Two states talk.
   groups: [a, b] # warning: this line looks like the key groups
 script: [{at: 0h, propose: peace, by: kyiv}]
+format: 1
 ---
 capitals:
   Kyiv: {weights: {people: 1.4 billion}}
