@@ -58,7 +58,7 @@ func TestTermsVetoesAndCapitalsAreChangedOnRun(t *testing.T) {
 		{"start: 2025-12-25\n", `"do": "type-at", "step": 4, "typed": "5 Jan"`, "at: 11d"},
 		{"start: 2025-12-25\n", `"do": "type-at", "step": 4, "typed": "Day 12 · 5 Jan"`, "at: 11d"},
 		{"", `"do": "dismiss", "nodes": ["rome"]`, "[[oslo, lima], [cairo]]"},
-		{"", `"do": "dismiss", "nodes": ["cairo"]`, "line 10 refers to Cairo"},
+		{"", `"do": "dismiss", "nodes": ["cairo"]`, "line 11 refers to Cairo"},
 		{"", `"do": "rename", "nodes": ["rome"], "typed": "lima"`, "already in use"},
 	} {
 		if got := answerTo(t, "play", c.head+sheetTalks, `"gesture": {`+c.gesture+`}`); !strings.Contains(got, c.want) {
