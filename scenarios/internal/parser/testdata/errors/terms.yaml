@@ -22,6 +22,7 @@ terms:
   s: {set: []} # error: terms.s.set: expected at least one capital
   "t t": {flag: true} # error: terms."t t": invalid name "t t"
 plans:
+format: 1
 ---
 plans:
   a: {terms: {truce: maybe}} # error: plans.a.terms.truce: expected true or false, got "maybe"
@@ -38,6 +39,7 @@ plans:
   l: {terms: {force: [un]}} # error: plans.l.terms.force: expected a single value, got a list
   m: {terms: [truce]} # error: plans.m.terms: expected a mapping such as {force: un}
   n: {terms: {truce: true, truce: false}} # error: duplicate key "truce"
+format: 1
 ---
 deals:
   requires: # error: deals.requires: unknown key "requires" in deals (available: require); did you mean "require"?
@@ -52,4 +54,3 @@ deals:
     - force # error: deals.require[7]: a constraint must be a mapping, not "force" (available keys: if
 ---
 deals: [force] # error: deals: deals must be a mapping, not a list (available keys: require)
-format: 1

@@ -16,6 +16,7 @@ script:
     saying: |
       We agree
       - {at: 5d, denounce: peace, by: moscow} # warning: this line looks like a step … the value of saying
+format: 1
 ---
 terms:
   troops: {quantity: 0..10000}
@@ -43,3 +44,4 @@ plans: {peace: {terms: {line: old}}}
 script:
   - {at: 0h, propose: peace, by: kyiv}
   - {at: 1d, report: mines, of: peace, against: Kyiv, by: kyiv} # warning: "mines" is not a plan or term, so it is read as the text of the accusation; did you mean "line"?
+format: 1
