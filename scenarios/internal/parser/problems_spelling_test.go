@@ -59,7 +59,7 @@ script: [{at: 0h, propose: truce, by: isle}]
 		{"quorum: 3", "quorum: more than 2", "quorum: 3", ""},
 		{"quorum: 3", "quorum: 1.0", "quorum: 100%", ""},
 	} {
-		src := strings.Replace(file, c.old, c.written, 1)
+		src := strings.Replace(file+"format: 1\n", c.old, c.written, 1)
 		s, err := parser.Parse("-", []byte(src))
 		if err != nil {
 			t.Errorf("%s: %v", c.written, err)
@@ -69,7 +69,7 @@ script: [{at: 0h, propose: truce, by: isle}]
 		if (len(doubts) == 0) != (c.warning == "") || c.warning != "" && !strings.Contains(doubts[0].Text+doubts[0].Hint, c.warning) {
 			t.Errorf("%s: got the warnings %v, want %q", c.written, doubts, c.warning)
 		}
-		if meaning(t, src) != meaning(t, strings.Replace(file, c.old, c.same, 1)) {
+		if meaning(t, src) != meaning(t, strings.Replace(file+"format: 1\n", c.old, c.same, 1)) {
 			t.Errorf("%s does not mean %s", c.written, c.same)
 		}
 	}
@@ -86,7 +86,7 @@ func TestSignsOfYAML(t *testing.T) {
 		with("Nobody shoots", "&Co shoots"):                 `read as "shoots"`,
 		with("Nobody shoots", "&a x") + "questions: [*a]\n": "",
 	} {
-		s, err := parser.Parse("-", []byte(src))
+		s, err := parser.Parse("-", []byte(src+"format: 1\n"))
 		if err != nil {
 			t.Fatal(err)
 		}
