@@ -17,7 +17,7 @@ import (
 	"github.com/parley-sim/parley/sim/text"
 )
 
-const checkHelp = `Checks scenario files for errors and warnings, without running them.
+const checkHelp = `Checks scenario files for errors and warnings. It starts no programs.
 
 Examples:
   parley check march-truce
