@@ -146,12 +146,13 @@ func (s *outbox) giveUp(c *submitCall, why error) {
 // attemptContext returns the context for the next attempts to send moves. If no call waits, it
 // returns nil, and sendQueued ends. If the previous context has ended, the calls that no longer
 // wait get their receipts. Their moves are dropped. But while no call waits, a submission that may
-// already be recorded stays open, so that add can recognise a retry.
-func (s *outbox) attemptContext() context.Context {
+// already be recorded stays open, so that add can recognise a retry. If resends is true,
+// it stays open in any case: see Config.ResendUntilAbandoned.
+func (s *outbox) attemptContext(resends bool) context.Context {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	hasGivenUp := s.open != nil && slices.ContainsFunc(s.open.calls, (*submitCall).isGivenUp)
-	if s.waiting > 0 && s.attemptCtx.Err() == nil && !hasGivenUp {
+	mustDrop := !resends && s.open != nil && slices.ContainsFunc(s.open.calls, (*submitCall).isGivenUp)
+	if s.waiting > 0 && s.attemptCtx.Err() == nil && !mustDrop {
 		return s.attemptCtx
 	}
 	end := func(c *submitCall, mayBeRecorded bool, attempts int) {
@@ -170,7 +171,7 @@ func (s *outbox) attemptContext() context.Context {
 		if !o.doubt {
 			s.open = nil
 			s.requeue(o.calls)
-		} else if s.waiting > 0 {
+		} else if s.waiting > 0 && mustDrop {
 			s.dropGivenUp(o)
 		}
 	}

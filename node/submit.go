@@ -85,7 +85,8 @@ func (n *Node) Submit(ctx context.Context, move terms.Move) (Receipt, error) {
 }
 
 // Abandon makes the node forget a move that Submit has left with an unknown outcome, as a restart would. Otherwise the
-// node takes an equal next move for a retry. A copy that was sent already can still be committed.
+// node takes an equal next move for a retry, and with Config.ResendUntilAbandoned it sends the move again.
+// A copy that was sent already can still be committed.
 //
 // The number is that of the receipt. Abandon does nothing while a call of Submit waits, or if the move was sent
 // together with others.
@@ -124,7 +125,8 @@ func (n *Node) lookUp(move terms.Move) (receipt Receipt, found bool) {
 // sendQueued sends the queued moves, one submission after the other, while calls of Submit wait.
 func (n *Node) sendQueued() {
 	defer n.group.leave()
-	for ctx := n.outbox.attemptContext(); ctx != nil; ctx = n.outbox.attemptContext() {
+	resends := n.cfg.ResendUntilAbandoned
+	for ctx := n.outbox.attemptContext(resends); ctx != nil; ctx = n.outbox.attemptContext(resends) {
 		if !n.learnNumber(ctx) {
 			continue
 		}
