@@ -25,7 +25,7 @@ func ExampleClient_Follow() {
 	vote := terms.Stage{Name: "vote", Members: ids, Rule: terms.Rule{Kind: terms.RuleUnanimous}}
 	charter := &terms.Charter{
 		Conference: "talks",
-		Edition:    terms.EditionOpenAgenda, // a proposal can have any term
+		Edition:    terms.EditionOpenAgenda.Latest(), // a proposal can have any term
 		Procedures: []terms.Procedure{{Name: "talks", Stages: []terms.Stage{vote}}},
 	}
 	for _, id := range ids {

@@ -72,7 +72,7 @@ func (run *Run) useItsRules(first bool) error {
 	if first {
 		charter.Edition = 1
 	}
-	if run.Scenario.Charter.Edition = charter.Edition; charter.Edition > terms.NewestEdition() {
+	if run.Scenario.Charter.Edition = charter.Edition; charter.Edition.IsLater() {
 		return fmt.Errorf("the run used rules version %d, which this version of Parley does not support; upgrade Parley",
 			charter.Edition)
 	}

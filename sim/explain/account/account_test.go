@@ -214,10 +214,12 @@ func TestAClassTellsTheBookOfALostMove(t *testing.T) {
 	}
 }
 
-func TestAnExpulsionEndsAVeto(t *testing.T) {
+func TestAnExpulsionEndsAVetoUnderEarlierRules(t *testing.T) {
 	r := play(t, "{}", "{members: [north, south], rule: unanimous, window: 3d}", "", "at: 1h, veto: truce, by: south")
+	r.Scenario.Charter.Edition = 4
 	b, _ := follow(r, 2)
-	b.Take(&terms.Entry{Move: terms.Move{Verb: terms.VerbExpel}, Result: terms.Result{Events: []terms.Event{{Kind: terms.EventExpelled, Capitals: []string{"south"}}}}})
+	events := []terms.Event{{Kind: terms.EventVetoCleared, Plan: "truce", Capitals: []string{"south"}}, {Kind: terms.EventExpelled, Capitals: []string{"south"}}}
+	b.Take(&terms.Entry{Move: terms.Move{Verb: terms.VerbExpel}, Result: terms.Result{Events: events}})
 	p := b.Plan(&terms.PlanView{ID: "truce", Version: 1, Stage: r.Plans[0].Stage, Outcome: terms.Open, Tally: terms.Tally{Absent: []string{"north"}}})
 	if got, want := brief(p), "open by parties, north none"; got != want {
 		t.Errorf("got  %s\nwant %s", got, want)

@@ -35,7 +35,7 @@ func TestWhichAnswersSayWhatACapitalWithoutAChanceWouldDo(t *testing.T) {
 	} {
 		text := fmt.Sprintf(`format: 2
 capitals: [north, south, isle]
-procedure: {rule: majority, veto: [south], window: 2d}
+procedure: {rule: majority, veto: [south], window: 2d, callers: [north]}
 script:
   - {at: 0h, propose: truce, terms: {buffer: 20 km, guards: 5}, by: north}
   - {%s}

@@ -65,7 +65,13 @@ func (b *Book) takeVeto(v *vote, e *terms.Entry) {
 		isCited := func(term string) bool { return slices.Contains(e.Move.Citing, term) }
 		b.uncited = slices.DeleteFunc(slices.Clone(old.Move.Citing), isCited)
 	}
-	v.vetoes[e.Move.Capital] = e
+	v.vetoes[e.Move.Capital], v.cast[castVeto{e.Move.Capital, v.version}] = e, e
+}
+
+// castVeto names the last veto that a capital has cast against a version.
+type castVeto struct {
+	capital string
+	version int
 }
 
 // vetoHistory indexes vetoes by plan, by text and by cited value, so that a look-up does not grow with the number of plans.

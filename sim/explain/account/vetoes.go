@@ -56,12 +56,20 @@ func (b *Book) endByDeparture(capital string, by terms.Verb) {
 		if answer == nil || v.vetoes[capital] != nil || !slices.Contains(v.present().asked, capital) {
 			continue
 		}
+		if by == terms.VerbExpel && b.keepsAfter(Expelled, answer) {
+			continue
+		}
 		verb := answer.Move.Verb
 		if consents(answer) {
 			verb = terms.VerbConsent
 		}
 		b.endAnswer(EndedAnswer{plan, capital, verb, v.version, by})
 	}
+}
+
+// keepsAfter reports whether an answer, which can be nil, outlasts the departure of its capital.
+func (b *Book) keepsAfter(how Absence, answer *terms.Entry) bool {
+	return how == Expelled && b.charter.Rules().HoldsVetoes() && answer != nil && answer.Move.Verb == terms.VerbObject
 }
 
 func (b *Book) endByAmendment(m *terms.Move) {

@@ -52,6 +52,8 @@ func TestAVoteEnds(t *testing.T) {
 		"all have answered":      {small{south: refuses, stage: "rule: {yes: 1}, decides: at-close"}, true},
 		"and too few said yes":   {small{south: refuses, stage: "rule: unanimous, decides: at-close"}, false},
 		"it is called":           {small{south: silent, stage: "rule: {yes: 1}, decides: at-close", script: []string{"call: a, by: envoy", "say: Well, by: envoy", "abstain: a, by: isle"}}, true},
+		"over a veto holder":     {small{south: silent, top: "format: 2", stage: "rule: {yes: 1}, veto: [south]", script: []string{"call: a, by: north"}}, false},
+		"by the veto holder":     {small{south: silent, top: "format: 2", stage: "rule: {yes: 1}, veto: [south]", script: []string{"call: a, by: south"}}, true},
 		"it has a last day":      {small{south: silent, stage: "rule: {yes: 1}, decides: at-close, window: 2025-03-09", top: "start: 2025-03-01"}, true},
 		"its author consents":    {small{script: []string{"propose: a, by: south"}}, true},
 		"or does not":            {small{script: []string{"propose: a, by: south, consents: false"}}, false},

@@ -17,7 +17,7 @@ func (sp *space) plays(w *Way) bool {
 	for i := range procedure.Stages {
 		if stage := &procedure.Stages[i]; hasDeadline(stage) {
 			stage.Window, stage.Closes = terms.Hour, 0
-		} else if v.called {
+		} else if len(v.callers) > 0 {
 			stage.Window, stage.Silence = terms.Hour, ""
 		}
 	}

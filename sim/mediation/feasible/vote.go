@@ -13,8 +13,8 @@ import (
 type Vote struct {
 	s         *model.Scenario
 	procedure *terms.Procedure
-	called    bool // the script ends the vote, so it closes even without a deadline
-	author    int  // a party without a policy whose only answer is its proposal; or nobody
+	callers   []string // those that end the vote in the script, so that it closes even without a deadline
+	author    int      // a party without a policy whose only answer is its proposal; or nobody
 
 	usual    []terms.Position // by party: its answer to a text that breaks none of its limits
 	scripted []bool           // by party: it has no policy, so this is its answer to every text
@@ -38,7 +38,10 @@ func NewVote(s *model.Scenario, plan string, procedure *terms.Procedure) *Vote {
 					said[id] = position
 				}
 			}
-			if v.called = v.called || m.Verb == terms.VerbCall; m.Verb == terms.VerbPropose && !m.NoConsent {
+			if m.Verb == terms.VerbCall {
+				v.callers = append(v.callers, step.By...)
+			}
+			if m.Verb == terms.VerbPropose && !m.NoConsent {
 				author = step.By[0]
 			}
 		}
@@ -182,12 +185,26 @@ func (v *Vote) winsStage(b *ballot, n int, answers []terms.Position) bool {
 	switch {
 	case v.all:
 		return !slices.ContainsFunc(b.positions, func(p terms.Position) bool { return p != terms.Consent })
-	case hasDeadline(stage) || v.called:
+	case hasDeadline(stage) || v.isCalled(b):
 		return b.Wins(b.positions)
 	case stage.Decides.WaitsForAll():
 		return !slices.Contains(b.positions, terms.Absent) && b.Wins(b.positions)
 	}
 	return b.Verdict(b.positions, stage.Silence == terms.SilenceConsent) == terms.Won
+}
+
+// isCalled reports whether the rules let a scripted call pass a ballot, as it was last counted.
+func (v *Vote) isCalled(b *ballot) bool {
+	if len(v.callers) == 0 || len(v.procedure.Callers) > 0 || !v.s.Charter.Rules().HoldsVetoes() {
+		return len(v.callers) > 0
+	}
+	var awaited []string
+	for i, voter := range b.Voters() {
+		if b.positions[i] == terms.Absent && b.Vetoes(i) {
+			awaited = append(awaited, voter.ID)
+		}
+	}
+	return len(awaited) == 0 || len(awaited) == 1 && slices.Contains(v.callers, awaited[0])
 }
 
 // dissent counts the parties that are asked, answer by their limits, and do not consent.

@@ -29,7 +29,11 @@ horizon: 20d
 terms: {zone: {choice: [near, far, wide]}, port: {flag: true, reserved_to: riga}}
 plans: {truce: {terms: {zone: near}}}
 procedure:
-  on_amendment: ` + one("stay", "restart") + "\n  stages:\n"
+  on_amendment: ` + one("stay", "restart") + "\n"
+	if seed%2 == 0 {
+		src += "  callers: [oslo, rome, bern, riga]\n"
+	}
+	src += "  stages:\n"
 	for _, name := range []string{"first", "second"} {
 		rule := one("{yes: 1}, veto: [rome]", "{yes: 1}, veto: [rome, bern]", "{yes: 2}, veto: [bern]", "consensus",
 			"{yes: 2, no_objection_from: [rome]}", "{yes: 1, consent_of: [rome]}", "{yes: 2}")
@@ -53,7 +57,11 @@ procedure:
 
 func playWithFaults(t *testing.T, src string) *report.Run {
 	t.Helper()
-	s := reporttest.Parse(t, src)
+	return playParsed(t, reporttest.Parse(t, src))
+}
+
+func playParsed(t *testing.T, s *model.Scenario) *report.Run {
+	t.Helper()
 	r, err := sim.Play(t.Context(), s, sim.Options{})
 	if err != nil {
 		t.Fatal(err)

@@ -25,12 +25,38 @@ const (
 // playTruce plays Oslo's proposal, and then some steps that each end with a semicolon.
 func playTruce(t *testing.T, procedure, steps string) *report.Run {
 	t.Helper()
+	return playWithFaults(t, truce(procedure, steps))
+}
+
+// playEarlierTruce is playTruce under rules version 4, in which the others can get round a veto.
+func playEarlierTruce(t *testing.T, procedure, steps string) *report.Run {
+	t.Helper()
+	s := reporttest.Parse(t, truce(procedure, steps))
+	s.Charter.Edition = 4
+	return playParsed(t, s)
+}
+
+func truce(procedure, steps string) string {
 	src := "format: 2\ncapitals: [oslo, rome, bern, riga]\nprocedure: {" + procedure + "}\nscript:\n" +
 		"  - {propose: truce, terms: {zone: 10 km, notice: 48 hours}, by: oslo}\n"
 	for step := range strings.SplitSeq(strings.TrimRight(steps, "; "), ";") {
 		src += "  - {" + step + "}\n"
 	}
-	return playWithFaults(t, src)
+	return src
+}
+
+func TestTheReportShowsThatAVetoHolds(t *testing.T) {
+	run := playTruce(t, romeHasVeto, vetoZone+narrowZone+"consent: truce, by: rome;"+restoreZone+bernAgrees)
+	out := reporttest.Text(t, run, reporttest.WideRows)
+	if !strings.Contains(out, "Rome's veto stands again") || !strings.Contains(labelled(out, "Why"), "Rome vetoes the plan, citing zone") {
+		t.Errorf("want the veto that has returned:\n%s", out)
+	}
+	for callers, offersCall := range map[string]bool{"": false, ", callers: [oslo]": true} {
+		out := reporttest.Text(t, playTruce(t, "rule: {yes: 2}, veto: [rome]"+callers, bernAgrees), reporttest.WideRows)
+		if !strings.Contains(out, "The wait ends") || strings.Contains(out, "closes the vote") != offersCall {
+			t.Errorf("want a call to be offered: %t\n%s", offersCall, out)
+		}
+	}
 }
 
 func TestTheResultSaysHowAVetoHolderWasPassedOver(t *testing.T) {
@@ -62,7 +88,7 @@ func TestTheResultSaysHowAVetoHolderWasPassedOver(t *testing.T) {
 		"deciding fault": {bernAgrees + "at: day 2, isolate: rome, for: 9d; at: day 3, " + vetoZone, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			run := playTruce(t, romeHasVeto, c.steps)
+			run := playEarlierTruce(t, romeHasVeto, c.steps)
 			var plans strings.Builder
 			for _, v := range run.Report.Plans {
 				if err := report.WriteVotes(wording.WordsFor(run.Report), &plans, &v, nil, reporttest.WideRows); err != nil {
@@ -79,7 +105,7 @@ func TestTheResultSaysHowAVetoHolderWasPassedOver(t *testing.T) {
 }
 
 func TestHoldersThatWerePassedOverAlikeShareASentence(t *testing.T) {
-	run := playTruce(t, "rule: {yes: 2}, veto: [rome, riga], window: 5d", vetoZone+narrowZone+restoreZone+bernAgrees+"call: truce, by: bern")
+	run := playEarlierTruce(t, "rule: {yes: 2}, veto: [rome, riga], window: 5d", vetoZone+narrowZone+restoreZone+bernAgrees+"call: truce, by: bern")
 	if want := "Rome and Riga have a veto, but Bern closed the vote without them."; !strings.Contains(reporttest.Text(t, run, reporttest.WideRows), want) {
 		t.Errorf("the report lacks %q", want)
 	}
@@ -107,7 +133,7 @@ func TestAHolderThatWasPassedOverCanConsentInALaterStage(t *testing.T) {
 }
 
 func TestAnEarlierConsentIsNotWhySilenceCounted(t *testing.T) {
-	run := playTruce(t, romeHasVeto+", silence: consent", vetoZone+narrowZone+"consent: truce, by: rome;"+restoreZone)
+	run := playEarlierTruce(t, romeHasVeto+", silence: consent", vetoZone+narrowZone+"consent: truce, by: rome;"+restoreZone)
 	const want = "for Rome; it had consented to version 2, but that does not count in this vote."
 	if got := labelled(reporttest.Text(t, run, reporttest.WideRows), "Why"); !strings.Contains(got, want) {
 		t.Errorf("%q is missing in %q", want, got)
@@ -194,7 +220,7 @@ func TestAnAnswerSaysHowAMoveAvoidsAVeto(t *testing.T) {
 
 func TestAValueThatReturnsInAStageWithoutItsVetoerIsPointedOut(t *testing.T) {
 	const stages = "on_amendment: stay, stages: [{members: [oslo, rome], rule: unanimous}, {members: [oslo, bern], rule: unanimous}]"
-	out := reporttest.Text(t, playTruce(t, stages, vetoZone+narrowZone+"consent: truce, by: rome;"+restoreZone+bernAgrees), reporttest.WideRows)
+	out := reporttest.Text(t, playEarlierTruce(t, stages, vetoZone+narrowZone+"consent: truce, by: rome;"+restoreZone+bernAgrees), reporttest.WideRows)
 	if !strings.Contains(out, "→ Rome vetoed truce v1, which had the same zone\n") {
 		t.Errorf("want a remark without the advice to veto again:\n%s", out)
 	}

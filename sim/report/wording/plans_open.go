@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/internal/veto"
 	"github.com/parley-sim/parley/sim/text"
 )
 
@@ -145,13 +146,16 @@ func (w Words) WaitLines(p *account.Plan, failed []string) []Line {
 		return nil
 	}
 	ends := []string{o.byVotes()}
-	if len(o.missed) > 0 {
+	refusesCall := w.refusesCall(o)
+	if len(o.missed) > 0 && !refusesCall {
 		ends = nil
 	}
 	if o.Closes != 0 {
 		ends = append(ends, "at the deadline")
 	}
-	ends = append(ends, w.byCall(o))
+	if !refusesCall {
+		ends = append(ends, w.byCall(o))
+	}
 	how := terse.Only(o.Closes == 0, "There is no deadline. ") + "The wait ends " + text.Join(ends, "or") + "."
 	return []Line{{Text: w.waitsFor(o), Kind: AboutWait}, {Text: how, Kind: AboutWait}}
 }
@@ -213,6 +217,12 @@ func (o *openVote) byVotes() string {
 		return passes + " and " + all
 	}
 	return "when " + all
+}
+
+// refusesCall reports whether a call would pass the vote although a capital with a veto has not voted.
+func (w Words) refusesCall(o *openVote) bool {
+	protectsHolders := w.Charter.Rules().HoldsVetoes() && len(o.callers) == 0
+	return protectsHolders && o.hasEnough && len(veto.Holders(w.Book.Ballot, o.PlanView, o.Tally.Absent)) > 0
 }
 
 // byCall says how a capital closes a vote now, and warns if the plan then fails.

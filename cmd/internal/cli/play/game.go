@@ -88,6 +88,9 @@ func opened(s *model.Scenario) *model.Scenario {
 	}
 	open := *s
 	open.Charter.Edition = terms.EditionOpenAgenda
+	if s.Charter.Rules().HoldsVetoes() {
+		open.Charter.Edition = terms.EditionOpenAgenda.Latest()
+	}
 	return &open
 }
 

@@ -41,7 +41,7 @@ func found(s *model.Scenario, src []byte, plansOf func(*model.Scenario) []model.
 		note.Draft(p.Draft)
 	}
 	charter := s.Charter
-	charter.Edition, charter.Terms = terms.EditionOpenAgenda, nil
+	charter.Edition, charter.Terms = terms.EditionOpenAgenda.Latest(), nil
 	for _, t := range read.Charter.Terms {
 		open := terms.Term{ID: t.Name(), Kind: t.Kind, Unit: t.Unit}
 		if t.Kind == terms.KindQuantity {
@@ -58,9 +58,18 @@ func found(s *model.Scenario, src []byte, plansOf func(*model.Scenario) []model.
 // Under returns the scenario with the text src, with its plans as they are proposed under a stored charter, which can be nil.
 func Under(stored *terms.Charter, s *model.Scenario, src []byte) *model.Scenario {
 	if stored == nil || !stored.Rules().HasOpenAgenda() {
-		return scenarios.UnderCharter(s, stored, src)
+		return withRulesOf(stored, scenarios.UnderCharter(s, stored, src))
 	}
 	return onto(stored, cmp.Or(scenarios.ParseAgenda(s.Origin, s.File, src), s))
+}
+
+// withRulesOf gives a scenario the rules version of a stored charter, which can be nil, if both allow the same.
+func withRulesOf(stored *terms.Charter, s *model.Scenario) *model.Scenario {
+	own := *s
+	if stored != nil && stored.Edition.Latest() == s.Charter.Edition.Latest() {
+		own.Charter.Edition = stored.Edition
+	}
+	return &own
 }
 
 // rewriterOnto gives the terms and values of a file the names that they have on an open agenda.

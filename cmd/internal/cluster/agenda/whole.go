@@ -10,10 +10,10 @@ import (
 
 // Whole is like [Under], but keeps the script, the policies and the expectations, in the words of a live charter.
 func Whole(live *terms.Charter, file *model.Scenario) *model.Scenario {
-	s := *file
 	if !live.Rules().HasOpenAgenda() {
-		return &s
+		return withRulesOf(live, file)
 	}
+	s := *file
 	s.Charter.Edition, s.Charter.Terms = live.Edition, slices.Clone(live.Terms)
 	r := rewriterOnto(live, file)
 	for _, t := range file.Charter.Terms {

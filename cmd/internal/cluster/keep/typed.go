@@ -60,6 +60,7 @@ func Cluster(record []terms.Entry, noted []notes.Note, written []model.Plan) (*T
 	}
 	leaveOutBadReplacements(s.acts)
 	t := &Typed{LeftOut: s.refused, stopped: s.stopped, end: s.end, state: state, file: plansOf(s.acts, charter, written)}
+	t.file.Charter.Procedures = withCallers(charter, record)
 	t.noteEnds(tries, declare(t.file, s.acts))
 	reader := scenarios.NewWords(&t.file.Charter, t.file.Plans, incidentsIn(s.acts)...)
 	for _, a := range s.acts {

@@ -315,3 +315,27 @@ script: [{propose: truce, terms: {zone: 5 km}, lasts: %s, by: [a, b]}]
 		}
 	}
 }
+
+func TestACallOverAVetoHolderIsKeptWithCallers(t *testing.T) {
+	const text = `format: 2
+capitals: [north, south, isle]
+procedure: {rule: majority, veto: [south], window: 5d}
+script:
+  - {at: day 1, propose: truce, terms: {buffer: wide}, by: north}
+  - {at: day 2, consent: truce, by: isle}
+  - {at: day 3, call: truce, by: north}
+  - {at: day 4, veto: truce, by: south}
+`
+	for origin, want := range map[model.Origin]terms.Outcome{model.StoredUpTo20: terms.Adopted, model.OwnFile: terms.Vetoed} {
+		s, err := scenarios.ParseFrom(origin, "typed.yaml", []byte(text))
+		if err != nil {
+			t.Fatal(err)
+		}
+		run := played(t, s, sim.Options{}.On)
+		file := kept(t, run.Record).Text(false)
+		again := played(t, parsed(t, file), sim.Options{}.On)
+		if run.Plans[0].Outcome != want || again.Plans[0].Outcome != want || strings.Contains(file, "callers") != origin.IsEarlier() {
+			t.Errorf("want %s, got %s and then %s, from\n%s", want, run.Plans[0].Outcome, again.Plans[0].Outcome, file)
+		}
+	}
+}

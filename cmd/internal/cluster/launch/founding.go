@@ -19,6 +19,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cluster/keep"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/text"
@@ -110,6 +111,15 @@ func WarnOfPrivateDrafts(e *console.Env, s *inputs.Source) {
 	}
 }
 
+// RulesNote returns a sentence if a veto does not hold under the rules of a cluster, and otherwise "".
+func RulesNote(c *terms.Charter) string {
+	if c.Rules().HoldsVetoes() {
+		return ""
+	}
+	return fmt.Sprintf(`This cluster has rules version %d, in which others can get round a veto. `+
+		`Files with "format: 1" and existing clusters keep their rules version; a new cluster with "format: 2" has the latest.`, c.Rules())
+}
+
 // saveWhole puts the file as it is beside the folders of the capitals, for its author.
 func saveWhole(s *inputs.Source, folder string) error {
 	_, file, _ := host.Scenario(folder)
@@ -134,8 +144,8 @@ func UnderCharter(conference *host.Conference, given *inputs.Source) (*model.Sce
 		}
 	}
 	charter := now.Charter
-	// A charter of edition 3 means the same under edition 4, which the line "format: 2" chooses.
-	if conference.Charter.Rules() == 3 && charter.Rules() == 4 && !now.InfersTerms {
+	// A charter of edition 3 is also valid under the later edition that format 2 chooses.
+	if conference.Charter.Rules() == 3 && charter.Rules().Latest() == terms.NewestEdition() && !now.InfersTerms {
 		charter.Edition = 3
 	}
 	return now, conference.CheckCharter(&charter)

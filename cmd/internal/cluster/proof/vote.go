@@ -41,6 +41,8 @@ type ballots struct {
 	adopted []*vote
 	noes    []no           // in the order of the record
 	refused []*terms.Entry // objections and vetoes that the rules have refused, and that no given key has signed
+
+	holdsVetoes bool // see [terms.Edition.HoldsVetoes]
 }
 
 // followVotes reads the record once, for all plans.
@@ -49,6 +51,9 @@ func (p *Proof) followVotes() *ballots {
 	entries := p.backup.Entries()
 	for i := range entries {
 		e := &entries[i]
+		if c := e.Move.Charter; c != nil && !e.Result.Refused {
+			b.holdsVetoes = c.Rules().HoldsVetoes()
+		}
 		deadlines, events := e.SplitEvents()
 		for j := range deadlines {
 			b.takeEvent(&deadlines[j], e.Result.Sequence)
@@ -166,7 +171,9 @@ func (v *vote) clearAnswer(id string) {
 func (b *ballots) takeEvent(e *terms.Event, move uint64) {
 	if e.Kind == terms.EventExpelled {
 		for _, v := range b.open {
-			v.expel(e.Capitals[0])
+			if no := v.answers[e.Capitals[0]]; !b.holdsVetoes || no == nil || !isNoToPlan(&no.Move) {
+				v.expel(e.Capitals[0])
+			}
 		}
 	}
 	if v := b.all[e.Plan]; v != nil {
@@ -184,6 +191,12 @@ func (b *ballots) takeEvent(e *terms.Event, move uint64) {
 	v := b.open[e.Plan]
 	switch {
 	case v == nil:
+	case e.Kind == terms.EventVetoKept && e.Facts != nil:
+		for _, x := range b.noes {
+			if m := &x.entry.Move; isVeto(x.entry) && m.Plan == e.Plan && m.Capital == e.Capitals[0] && x.version == e.Facts.Vetoed {
+				v.answers[m.Capital] = x.entry
+			}
+		}
 	case e.Kind == terms.EventVetoCleared:
 		v.clearVeto(e.Capitals[0], move)
 	case e.Kind == terms.EventStageOpened: // after an amendment, it can be one that an earlier version has passed

@@ -91,6 +91,9 @@ func sharedText(made *host.Conference, s *model.Scenario, plans []string) (told 
 	if !made.Charter.Rules().HasOpenAgenda() {
 		told += unlistedText(s)
 	}
+	if note := launch.RulesNote(made.Charter); note != "" {
+		told += note + "\n"
+	}
 	_, whole, _ := host.Scenario(made.Folder)
 	return told + "Do not share " + whole + ": it contains the full scenario.\n"
 }

@@ -209,6 +209,7 @@ func (c *Class) load(context.Context) error {
 	o, id := &c.options, c.scenario.ID
 	c.stored, _ = c.store.Stable.Get([]byte(stateKey)) // the only possible error is that a new class has no state
 	if len(c.stored) == 0 {
+		c.letTeacherCall()
 		return c.change(c.begin)
 	}
 	var head struct { // read first, since a newer format can have other keys and types
@@ -229,6 +230,7 @@ func (c *Class) load(context.Context) error {
 			"The saved scenario is no longer valid: %w", o.Folder, err)
 	}
 	c.scenario.Charter.Edition, c.public.Charter.Edition = c.state.Edition, c.state.Edition
+	c.letTeacherCall()
 	if c.scenario.ID != id {
 		return inputf("the class in %s uses %s and has not ended; add --new to start a class with %s", o.Folder, c.scenario.ID, id)
 	}

@@ -363,6 +363,24 @@ func TestCallers(t *testing.T) {
 	c.wall.await("No agreement", "rooms", 0, "state")
 }
 
+func TestTheTeacherClosesAVoteThatWaitsForAVetoHolder(t *testing.T) {
+	t.Parallel()
+	text, err := os.ReadFile("testdata/strait.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	changed := strings.NewReplacer("format: 1", "format: 2", "rule: {unanimous: true}, window: 1m", "rule: {yes: 1}, veto: [south]").Replace(string(text))
+	c := newTestClassWith(t, []byte(changed), 1)
+	if !c.scenario.Charter.Rules().HoldsVetoes() {
+		t.Fatalf("the class has rules version %d", c.scenario.Charter.Rules())
+	}
+	harbour := c.joinAs("Mina", 1, "harbour")
+	c.desk.mustPost(200, "/desk/clock", object{"do": "go"})
+	harbour.mustPost(200, "/seat/answer", object{"version": 1, "answer": "yes", "sure": true})
+	c.desk.mustPost(200, "/desk/close", object{"room": 1})
+	c.wall.await("Signed", "rooms", 0, "state")
+}
+
 // TestFaults checks that a crashed machine or a cut line in one room does not affect another room.
 // An answer that could not be recorded counts exactly once after the student has sent it again.
 func TestFaults(t *testing.T) {

@@ -54,6 +54,23 @@ func (c *Class) closingMove(v *terms.PlanView) (m terms.Move, by string) {
 	return terms.Move{Verb: terms.VerbCall, Plan: v.ID}, by
 }
 
+// letTeacherCall lists callers, so that the teacher can close a vote without a deadline even if a seat with a
+// veto has not voted. No seat can call a vote itself. A class under earlier rules has stored its charter without them.
+func (c *Class) letTeacherCall() {
+	charter := &c.scenario.Charter
+	if !charter.Rules().HoldsVetoes() {
+		return
+	}
+	for i := range charter.Procedures {
+		if p := &charter.Procedures[i]; len(p.Callers) == 0 {
+			for _, seat := range c.seats {
+				p.Callers = append(p.Callers, seat.ID)
+			}
+		}
+	}
+	c.public.Charter.Procedures = charter.Procedures
+}
+
 // passesIfClosed reports whether the open text of a room would be adopted if its vote closed now.
 // It tries this on a copy of the state.
 func (c *Class) passesIfClosed(r *room) bool {

@@ -123,6 +123,7 @@ func afterExpulsion(t *testing.T) (*Live, time.Time) {
 			l.Move(&terms.Entry{Index: result.Sequence, Move: m, Result: result})
 		}
 	}
+	charter.Edition = 4 // under later rules, an expulsion adopts nothing
 	move(terms.Move{Verb: terms.VerbCharter, Charter: charter}, "")
 	for _, plan := range []string{"aid", "road", "truce"} {
 		move(terms.Move{Verb: terms.VerbPropose, Plan: plan, Draft: &terms.Draft{Procedure: charter.Procedures[0].Name}}, "north")

@@ -91,11 +91,12 @@ func TestReleasedCommandLinesKeepTheVoters(t *testing.T) {
 	m.Want(0, "veto truce --as oslo")
 	m.Want(0, "veto road --as oslo")
 	const advice = "expel oslo --change-voters --as kyiv,london,minsk"
-	m.Want(0, "expel oslo --as kyiv", "objection on truce and road", "ADOPTS truce at once", advice)
-	if out := m.Want(0, "expel oslo --as all", "truce v1 is ADOPTED"); strings.Count(out, advice) != 1 {
+	m.Want(0, "expel oslo --as kyiv", advice)
+	if out := m.Want(0, "expel oslo --as all"); strings.Count(out, advice) != 1 {
 		t.Errorf("want the advice once: %s", out)
 	}
-	m.Want(0, "plan truce", "expelled, which cancelled its veto")
+	wantPlan(m, "truce", terms.Open, 4)
+	m.Want(0, "plan truce", "Oslo veto")
 	m.Want(0, "propose grain --set ports=3 --as kyiv,london")
 	wantPlan(m, "grain", terms.Open, 4)
 	m.Eventually(0, "status", "still counted by the voting rule: oslo")
