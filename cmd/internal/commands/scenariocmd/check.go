@@ -32,7 +32,7 @@ Exit status:
 func CheckCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
 		Name:        "check",
-		Usage:       "check a scenario for errors without running it",
+		Usage:       "check a scenario for errors and warnings",
 		ArgsUsage:   "FILE...",
 		Description: checkHelp,
 		Flags:       []cli.Flag{console.BoolFlag("json", "print JSON: an array with one object per file")},
