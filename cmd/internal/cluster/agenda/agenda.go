@@ -85,9 +85,9 @@ func rewriterOnto(open *terms.Charter, s *model.Scenario) Rewriter {
 		case !TakesWords(open, names[id]):
 			return v
 		case v.Kind == terms.KindChoice:
-			return terms.Choice(s.Charter.Term(id).Label(v))
+			return Words(open, names[id], s.Charter.Term(id).Label(v))
 		}
-		return terms.Choice(words.Value(id, v))
+		return Words(open, names[id], words.Value(id, v))
 	}
 	return r
 }
@@ -137,6 +137,26 @@ func (n Names) Called(name string) string {
 func TakesWords(c *terms.Charter, id string) bool {
 	t := c.Term(id)
 	return c.Rules().HasOpenAgenda() && (t == nil || t.Kind == terms.KindChoice)
+}
+
+// Words returns a value of words. As in a file, another spelling of a value that the term has had is that value.
+func Words(c *terms.Charter, id, words string) terms.Value {
+	known := Spellings(c, id, words)
+	if len(known) == 0 || slices.Contains(known, words) {
+		return terms.Choice(words)
+	}
+	return terms.Choice(known[0])
+}
+
+// Spellings returns the values of a term that a file would read as these words. The rules compare bytes,
+// so moves through the HTTP API can give a term several.
+func Spellings(c *terms.Charter, id, words string) []string {
+	t := c.Term(id)
+	if t == nil {
+		return nil
+	}
+	key := scenarios.ValueKey(words)
+	return slices.DeleteFunc(slices.Clone(t.Options), func(o string) bool { return scenarios.ValueKey(o) != key })
 }
 
 // Uncomputable returns a term of words that a condition of the draft compares or adds up, or "". It could never hold.

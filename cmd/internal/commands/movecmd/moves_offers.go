@@ -33,6 +33,22 @@ func refreshAgenda(ctx context.Context, s *connect.Session, c *cli.Context, verb
 	}
 }
 
+// keepSpellings gives an amendment the plan's own spelling of a value that the agenda has in several.
+func keepSpellings(ctx context.Context, s *connect.Session, m *terms.Move) {
+	for i, x := range m.Set {
+		spellings := agenda.Spellings(s.Charter, x.Term, x.Value.Choice)
+		if len(spellings) < 2 {
+			continue
+		}
+		plan, _ := latestPlan(ctx, s, m.Plan)
+		for _, present := range plan.Terms {
+			if present.Term == x.Term && slices.Contains(spellings, present.Value.Choice) {
+				m.Set[i] = present
+			}
+		}
+	}
+}
+
 // warnOfLasts warns of words that look as if they ended the agreement.
 func warnOfLasts(e *console.Env, charter *terms.Charter, m *terms.Move) {
 	if connect.SetsTerm(connect.OfferOf(m), "lasts") && agenda.TakesWords(charter, "lasts") {
