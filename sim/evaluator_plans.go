@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -91,13 +92,40 @@ func (r judge) comparePlan(e *model.Expectation, facts *FindingFacts) (bool, str
 	return held, strings.Join(found, ", ")
 }
 
-// hasOutcome reports whether a plan has the outcome that a claim names. An expectation takes a plan that a veto
-// got rejected as vetoed, like the report. Under "when", that would change the records of existing files.
+// hasOutcome reports whether a plan has the outcome that a claim names. A plan that a veto got rejected
+// counts as vetoed, as in the report.
 func (r judge) hasOutcome(e *model.Expectation, p *terms.PlanView) bool {
 	if e.Allows(p.Outcome) {
 		return true
 	}
-	return !r.waits && e.Outcome == terms.Vetoed && veto.By(r.state.BallotOf, p) != nil
+	readsStoredOutcome := r.waits && r.scenario.Origin.IsEarlier()
+	return !readsStoredOutcome && e.Outcome == terms.Vetoed && veto.By(r.state.BallotOf, p) != nil
+}
+
+// conditionHolds is [terms.State.Holds] with the meaning that "vetoed" has in [judge.hasOutcome].
+// Text that 0.20.0 or an earlier release has stored reads the stored outcome, so that its record stays the same.
+func conditionHolds(s *model.Scenario, state *terms.State, c terms.Condition) bool {
+	if s.Origin.IsEarlier() || !testsVetoed(c) {
+		return state.Holds(c)
+	}
+	return state.Holds(withStoredOutcomes(state, c))
+}
+
+func testsVetoed(c terms.Condition) bool {
+	return c.Is == string(terms.Vetoed) || slices.ContainsFunc(c.All, testsVetoed) || slices.ContainsFunc(c.Any, testsVetoed)
+}
+
+// withStoredOutcomes replaces "vetoed" with the stored outcome, for each plan that a veto has stopped.
+func withStoredOutcomes(state *terms.State, c terms.Condition) terms.Condition {
+	replace := func(part terms.Condition) terms.Condition { return withStoredOutcomes(state, part) }
+	c.All, c.Any = terse.Each(c.All, replace), terse.Each(c.Any, replace)
+	if c.Is != string(terms.Vetoed) {
+		return c
+	}
+	if p := state.Outline(c.Plan); p != nil && veto.By(state.BallotOf, p) != nil {
+		c.Is = string(p.Outcome)
+	}
+	return c
 }
 
 // compareText compares the latest text of a plan with what an expectation says about its content. It
@@ -141,7 +169,7 @@ func (r judge) compareText(e *model.Expectation, p *terms.PlanView, facts *Findi
 // bound, or violations. It returns whether the expectation is met, and a text with the
 // present state.
 func (r judge) compareCondition(e *model.Expectation, facts *FindingFacts) (bool, string) {
-	c, held := e.Condition, r.state.Holds(*e.Condition)
+	c, held := e.Condition, conditionHolds(r.scenario, r.state, *e.Condition)
 	if r.brief && e.Within == nil {
 		return held, ""
 	}

@@ -40,7 +40,7 @@ func CheckFormat(ctx context.Context, s *model.Scenario, onNodes func(*model.Sce
 	if err != nil {
 		return ctx.Err()
 	}
-	if difference := endingDifference(old, was, is); difference != "" {
+	if difference := endingDifference(old, was, is, "%s was %s in Parley 0.20, and would now be %s"); difference != "" {
 		return s.FormatError(difference)
 	}
 	return nil
@@ -90,10 +90,11 @@ func parsedDifference(old, now *model.Scenario, hasFaults bool) string {
 }
 
 // endingDifference says in what two runs first differ, or returns "". Times and the spelling of values do not count.
-func endingDifference(old *model.Scenario, was, is *Report) (difference string) {
+// The format takes a subject and its two values.
+func endingDifference(old *model.Scenario, was, is *Report, format string) (difference string) {
 	compare := func(subject string, before, now any) {
 		if a, b := fmt.Sprint(before), fmt.Sprint(now); difference == "" && a != b {
-			difference = fmt.Sprintf("%s was %s in Parley 0.20, and would now be %s", subject, a, b)
+			difference = fmt.Sprintf(format, subject, a, b)
 		}
 	}
 	for _, a := range was.Plans {

@@ -48,7 +48,7 @@ func faultyScenario(seed uint64) string {
 horizon: 20d
 capitals: {ka: {}, kb: {}, kc: ` + third + `}
 terms: {watch: {choice: [oa, ob]}}
-procedures: {talks: {stages: [{window: 5d, rule: ` + one("unanimous", "{yes: 2}", "{yes: 2, no_objection_from: kb}") + `}]}}
+procedures: {talks: {stages: [{window: 5d, rule: ` + one("unanimous", "{yes: 2}", "{yes: 2, no_objection_from: kb}, decides: when-won") + `}]}}
 plans: {pa: {terms: {watch: oa}}, pb: {terms: {watch: ob}}}
 ` + one("", "expect: [{plan: pa, outcome: lapsed}]\n", "expect: [{plan: pa, outcome: adopted, within: 3d}, {plan: pb, outcome: adopted}]\n") + `script:
   - {at: 0h, propose: pa, by: ka}

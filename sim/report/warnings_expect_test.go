@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 )
@@ -62,7 +63,7 @@ script:
 			step = "at: day 1" + hello
 		}
 		text := fmt.Sprintf(file, c.policy, c.plan, step, day)
-		s, err := scenarios.Parse("missed.yaml", []byte(text))
+		s, err := scenarios.ParseFrom(model.StoredUpTo20, "missed.yaml", []byte(text))
 		if err != nil {
 			t.Fatalf("%s: %v", c.name, err)
 		}

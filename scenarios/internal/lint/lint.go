@@ -32,7 +32,9 @@ type Linter struct {
 
 // Lint adds warnings about what is allowed, but is probably a mistake. The file must have no
 // errors. Other warnings are added where a value is read: see [syntax.Reader.Warn].
+// Only checkVetoes adds errors.
 func (p *Linter) Lint(f syntax.Value) {
+	p.checkVetoes(f) // first, because too much work ends the linting
 	p.settings, p.proposed = map[string][]terms.Setting{}, map[string]terms.Duration{}
 	p.hasOtherAuthors = p.hasProgram() || p.Scenario.Bargains()
 	for i := range p.Scenario.Plans {

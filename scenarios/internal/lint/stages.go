@@ -21,13 +21,10 @@ func (p *Linter) lintStage(proc *terms.Procedure, i int, v syntax.Value) {
 		p.Warn(x, "%q is also a plan state, so {plan: ..., is: %s} would be ambiguous; rename the stage", s.Name, s.Name)
 	}
 	rule := v.At("rule")
-	var weights, vetoers []string
+	var weights []string
 	EachRule(&s.Rule, func(r *terms.Rule) {
 		if r.Of != "" && r.Of != terms.Members && r.Of != terms.Cast && r.Of != terms.Present {
 			weights = append(weights, r.Of)
-		}
-		if r.Kind == terms.RuleNoObjectionFrom {
-			vetoers = append(vetoers, r.Capitals...)
 		}
 	})
 	slices.Sort(weights)
@@ -41,16 +38,31 @@ func (p *Linter) lintStage(proc *terms.Procedure, i int, v syntax.Value) {
 				name, message.JoinWords(without, "and"))
 		}
 	}
-	if late := p.lateVetoers(proc, i, vetoers); !s.Decides.WaitsForAll() && len(late) > 0 {
-		p.Warn(rule, `the stage can pass before %s has voted, and a later objection cannot stop it; `+
-			`to wait for that vote, use "decides: at-close"`,
+}
+
+// checkAwaitsVetoers reports a stage that does not say when it decides, and can pass before a veto holder has voted.
+func (p *Linter) checkAwaitsVetoers(proc *terms.Procedure, i int, v syntax.Value) {
+	if proc.Stages[i].Decides != "" {
+		return
+	}
+	if late := p.lateVetoers(proc, i); len(late) > 0 {
+		const cure = `to wait for that vote, add "decides: at-close" next to the rule; to pass without it, add "decides: when-won"`
+		p.refuseOwnFile(v.At("rule"), cure, "the stage can pass before %s has voted, and a later objection cannot stop it",
 			message.JoinWords(late, "or"))
 	}
 }
 
-// lateVetoers returns the capitals whose veto can come too late, because the stage can pass before
-// they answer. The parameter i is the index of the stage, and "vetoers" has the capitals to check.
-func (p *Linter) lateVetoers(proc *terms.Procedure, i int, vetoers []string) []string {
+// lateVetoers returns the capitals under "no_objection_from" without whose vote stage i can pass.
+func (p *Linter) lateVetoers(proc *terms.Procedure, i int) []string {
+	var vetoers []string
+	EachRule(&proc.Stages[i].Rule, func(r *terms.Rule) {
+		if r.Kind == terms.RuleNoObjectionFrom {
+			vetoers = append(vetoers, r.Capitals...)
+		}
+	})
+	if vetoers == nil {
+		return nil
+	}
 	ballot, err := p.Scenario.Charter.StageBallot(proc, i, nil)
 	if err != nil {
 		return nil

@@ -1,6 +1,7 @@
 package lint
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -9,7 +10,7 @@ import (
 	"github.com/parley-sim/parley/scenarios/model"
 )
 
-// Conditions that steer a run read the stored outcome, which is often "rejected" after a veto.
+// The state machine reads the stored outcome of a plan, which is often "rejected" after a veto.
 
 // VetoTest is a place in the file that asks whether a plan is stored as vetoed.
 type VetoTest struct {
@@ -17,11 +18,37 @@ type VetoTest struct {
 	At   syntax.Value
 }
 
-// lintVetoed warns about the uses of "vetoed" that a veto cannot meet.
-func (p *Linter) lintVetoed(f syntax.Value) {
+// checkVetoes reports the lines that would make a veto count for less than the file says.
+func (p *Linter) checkVetoes(f syntax.Value) {
 	for _, x := range p.VetoTests {
-		p.lintVetoTest(x.Plan, x.At)
+		if p.isNeverStoredVetoed(x.Plan, x.At) {
+			p.refuseOwnFile(x.At, failedCure, neverVetoed, x.Plan)
+		}
 	}
+	for i := range p.Scenario.Charter.Procedures {
+		proc := &p.Scenario.Charter.Procedures[i]
+		for j, x := range StagesIn(ProcedureIn(f, proc.Name)) {
+			p.checkAwaitsVetoers(proc, j, x)
+		}
+	}
+}
+
+const (
+	neverVetoed = "%s can never end as vetoed, because its rule records a blocked plan as rejected"
+	failedCure  = `use "failed" instead of "vetoed"`
+)
+
+// refuseOwnFile reports an error. In stored text, which nobody can correct, it is only a warning.
+func (p *Linter) refuseOwnFile(v syntax.Value, cure, format string, args ...any) {
+	if p.Origin == model.OwnFile {
+		p.Problem(v.Pos, v.Path, cure, format, args...)
+	} else {
+		p.Warn(v, "%s; %s", fmt.Sprintf(format, args...), cure)
+	}
+}
+
+// lintVetoed warns about the steps that wait in vain for "vetoed".
+func (p *Linter) lintVetoed(f syntax.Value) {
 	steps := f.At("script").AsList()
 	for i := range p.Scenario.Script {
 		p.lintWaitForVetoed(&p.Scenario.Script[i], steps[i])
@@ -40,7 +67,7 @@ func (p *Linter) lintWaitForVetoed(step *model.Step, v syntax.Value) {
 				"To amend as soon as a veto is cast, use when: {recorded: veto, plan: %s}", plan, spelling.WriteText(plan))
 			continue
 		}
-		p.lintVetoTest(plan, v.At("when"))
+		p.lintAwaitedPlan(plan, v.At("when"))
 	}
 }
 
@@ -69,15 +96,22 @@ func (p *Linter) canReopen(plan string) bool {
 	return proposals > 1 || p.hasOtherAuthors
 }
 
-func (p *Linter) lintVetoTest(id string, v syntax.Value) {
+func (p *Linter) lintAwaitedPlan(id string, when syntax.Value) {
+	switch {
+	case !p.isNeverStoredVetoed(id, when):
+	case p.Origin.IsEarlier(): // its "when" reads the stored outcome
+		p.Warn(when, neverVetoed+"; "+failedCure, id)
+	case !p.givesVeto(p.Scenario.Charter.Procedure(p.Scenario.Plan(id).Draft.Procedure), when.Pos):
+		p.Warn(when, "%s can never end as vetoed, because its rule grants no veto; "+failedCure, id)
+	}
+}
+
+func (p *Linter) isNeverStoredVetoed(id string, v syntax.Value) bool {
 	plan := p.Scenario.Plan(id)
 	if plan == nil || slices.Contains(p.StageNames(plan), string(terms.Vetoed)) {
-		return
+		return false
 	}
-	if !p.canEndVetoed(p.Scenario.Charter.Procedure(plan.Draft.Procedure), v.Pos) {
-		p.Warn(v, "%s can never end as vetoed, because "+
-			`its rule records a blocked plan as rejected. Use "failed" instead of "vetoed"`, id)
-	}
+	return !p.canEndVetoed(p.Scenario.Charter.Procedure(plan.Draft.Procedure), v.Pos)
 }
 
 // outcomeTests returns the outcomes that some claims name, as conditions.

@@ -24,7 +24,7 @@ func TestConditions(t *testing.T) {
 		"{plan: peace, is: adopted}":                                {Plan: "peace", Is: "adopted"},
 		"{plan: peace, is: in-force}":                               {Plan: "peace", Is: "in-force"},
 		"{plan: peace, is: drafting}":                               {Plan: "peace", Is: "drafting"},
-		"{plan: peace, is: [vetoed, lapsed]}":                       {Any: []terms.Condition{{Plan: "peace", Is: "vetoed"}, {Plan: "peace", Is: "lapsed"}}},
+		"{plan: peace, is: [rejected, lapsed]}":                     {Any: []terms.Condition{{Plan: "peace", Is: "rejected"}, {Plan: "peace", Is: "lapsed"}}},
 		"peace":                                                     {Plan: "peace", Is: "adopted"},
 		"{force: un}":                                               {Test: un},
 		"{term: {force: un}}":                                       {Test: un},

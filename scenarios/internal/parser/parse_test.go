@@ -40,7 +40,7 @@ func TestParse(t *testing.T) {
 	})
 	testutil.CheckEqual(t, "procedure", *c.Procedure("plan"), terms.Procedure{Name: "plan", OnAmendment: terms.Restart, Stages: []terms.Stage{
 		{Name: "drafting", Members: []string{"london", "paris", "kyiv"}, Rule: terms.Rule{Kind: terms.RuleUnanimous}, Window: 5 * terms.Day},
-		{Name: "parties", Members: []string{"kyiv", "moscow", "washington"}, Window: 20 * terms.Day,
+		{Name: "parties", Members: []string{"kyiv", "moscow", "washington"}, Window: 20 * terms.Day, Decides: terms.WhenWon,
 			Rule: terms.Rule{Kind: terms.RuleAll, Rules: []terms.Rule{
 				{Kind: terms.RuleConsentOf, Capitals: []string{"kyiv", "moscow"}},
 				{Kind: terms.RuleNoObjectionFrom, Capitals: []string{"washington"}},

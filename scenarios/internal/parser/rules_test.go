@@ -32,7 +32,7 @@ func TestRules(t *testing.T) {
 		"named":                                  {Kind: terms.RuleYes, N: 2},
 		`{weight: 1, share: "> 50%", of: votes}`: {Kind: terms.RuleAll, Rules: []terms.Rule{{Kind: terms.RuleWeight, Number: terms.One, Of: "votes"}, {Kind: terms.RuleShare, Number: 500_000, Strict: true, Of: "votes"}}},
 	} {
-		s := mustParse(t, "rules: {later: named, named: {yes: 2}}\nprocedures: {way: {stages: [{rule: "+src+"}]}}")
+		s := mustParse(t, "rules: {later: named, named: {yes: 2}}\nprocedures: {way: {stages: [{decides: when-won, rule: "+src+"}]}}")
 		testutil.CheckEqual(t, src, s.Charter.Procedures[0].Stages[0].Rule, want)
 	}
 	s := mustParse(t, "procedures: {way: {on_amendment: stay, stages: [{rule: consensus, silence: consent, decides: at-close, window: 90m}]}}")

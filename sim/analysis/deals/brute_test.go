@@ -479,7 +479,7 @@ func randomScenario(t *rapid.T) string {
 		fmt.Fprintf(&b, "  %s: {%s}\n", id, strings.Join(parts, ", "))
 	}
 	rule := pick("rule", "{unanimous: true}", "{yes: 2}", "{all_but: 1}", "{consensus_minus: 1}", "{any: [{consent_of: [a, b]}, {yes: 3}]}",
-		"{yes: 1, no_objection_from: [a, b]}", "{quorum: 3, consensus: true}")
+		"{yes: 1, no_objection_from: [a, b]}, decides: when-won", "{quorum: 3, consensus: true}")
 	fmt.Fprintf(&b, "procedures: {p: {stages: [{members: [a, b, c, d], rule: {yes: 1}}, {members: %s, rule: %s, window: 5d, silence: %s}]}}\n",
 		pick("members", "[a, b, c, d]", "[a, b, c, d]", "[a, b, d]"), rule, pick("silence", "absent", "absent", "consent"))
 	fmt.Fprintf(&b, "plans: {p: {terms: {}}}\n")

@@ -29,10 +29,10 @@ plans: {truce: {terms: {prisoners: true}}}
 // TestUnmetNeedIsSilence checks how many of two deals pass if one of them does not meet a need.
 func TestUnmetNeedIsSilence(t *testing.T) {
 	for stage, want := range map[string]string{
-		"rule: {yes: 2, no_objection_from: power}, window: 5d": "2",
-		"rule: unanimous, window: 5d":                          "1",
-		"rule: unanimous, window: 5d, silence: consent":        "2",
-		"rule: {yes: 2, quorum: 3}, window: 5d":                "1",
+		"rule: {yes: 2, no_objection_from: power}, decides: when-won, window: 5d": "2",
+		"rule: unanimous, window: 5d":                   "1",
+		"rule: unanimous, window: 5d, silence: consent": "2",
+		"rule: {yes: 2, quorum: 3}, window: 5d":         "1",
 	} {
 		r := analyze(t, `scenario: x
 capitals: {power: {policy: {needs: [{monitors: true}]}, scores: {monitors: {true: 1}}}, north: {policy: consent}, south: {policy: consent}}

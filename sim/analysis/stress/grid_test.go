@@ -84,7 +84,8 @@ func smallScenario(seed int) string {
 	add(r.IntN(3), "propose: deal, by: %s", pick(ids...))
 	for i := range 1 + r.IntN(2) {
 		rule := pick("unanimous", "consensus", "{yes: 2}", "{consent_of: [b, c]}", "{yes: 2, no_objection_from: [c]}")
-		stages = append(stages, fmt.Sprintf("{name: s%d, rule: %s, window: %s%s}", i, rule, pick("36h", "2d", "3d"), pick("", "", ", silence: consent", ", decides: at-close")))
+		stages = append(stages, fmt.Sprintf("{name: s%d, rule: %s, window: %s%s}", i, rule, pick("36h", "2d", "3d"),
+			pick(", decides: when-won", ", decides: when-won", ", silence: consent, decides: when-won", ", decides: at-close")))
 		answer(3 + 30*i)
 	}
 	if r.IntN(4) == 0 {

@@ -134,7 +134,7 @@ func TestSurvivingTriesWhomARuleNames(t *testing.T) {
 	}
 	named := capitals[len(capitals)-12:]
 	r := surviving(t, fmt.Sprintf("scenario: forum\nanswers_wait: true\ncapitals: [%s]\nplans: {budget: {}}\n"+
-		"procedures: {p: {stages: [{rule: {yes: 1, no_objection_from: [%s]}, window: 1d}]}}\nscript: [{at: 0h, propose: budget, by: c0}]\n",
+		"procedures: {p: {stages: [{rule: {yes: 1, no_objection_from: [%s]}, decides: when-won, window: 1d}]}}\nscript: [{at: 0h, propose: budget, by: c0}]\n",
 		strings.Join(capitals, ", "), strings.Join(named, ", ")), terms.Hour)
 	left := r.NotTried.Capitals
 	if len(left) == 0 || slices.ContainsFunc(named, func(id string) bool { return slices.Contains(left, id) }) {

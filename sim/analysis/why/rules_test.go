@@ -19,7 +19,7 @@ func TestRuleYAML(t *testing.T) {
 		var b strings.Builder
 		b.WriteString("scenario: made-up\ncapitals: {a: {weights: {votes: 1}}, b: {weights: {votes: 2}}, c: {weights: {votes: 1}}}\nprocedures:\n")
 		for i, r := range rules {
-			fmt.Fprintf(&b, "  p%d: {stages: [{rule: %s}]}\n", i, r)
+			fmt.Fprintf(&b, "  p%d: {stages: [{rule: %s, decides: when-won}]}\n", i, r)
 		}
 		s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(b.String())))
 		if err != nil {

@@ -43,7 +43,7 @@ capitals: [lake, north, south, isle, coast]
 terms: {troops: {choice: [many, none]}}
 procedures:
   talks:
-    stages: [{members: [lake, north, south, isle, coast], rule: {yes: 3, no_objection_from: [south]}, window: 3d}]
+    stages: [{members: [lake, north, south, isle, coast], rule: {yes: 3, no_objection_from: [south]}, decides: when-won, window: 3d}]
 plans: {truce: {terms: {troops: many}}}
 script:
   - {at: 0h, propose: truce, by: lake}

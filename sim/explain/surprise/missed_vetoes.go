@@ -61,7 +61,7 @@ func (m *missed) checkEach(requires []terms.Condition, path ...string) {
 func (m *missed) checkScript() {
 	for i := range m.scenario.Script {
 		step := &m.scenario.Script[i]
-		if step.When != nil && m.wasWaiting(step) {
+		if step.When != nil && m.scenario.Origin.IsEarlier() && m.wasWaiting(step) {
 			m.check(conditionOf(step), "script", strconv.Itoa(i), "when")
 		}
 		if step.Move != nil && step.Move.If != nil && m.wasPending(step) {

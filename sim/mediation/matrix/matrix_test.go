@@ -46,7 +46,7 @@ func random(r *rand.Rand) string {
 		src += fmt.Sprintf("  %s: {policy: {red_lines: %s, needs: %s}%s}\n", id, limits(2), limits(1), one("", scores))
 	}
 	return src + "terms: {a: {choice: [x, y, z]}, b: {flag: true" + one("", "", ", reserved_to: r") + "}, c: {quantity: 0..9, step: 1}}\n" +
-		"procedures: {v: {stages: [{rule: " + one("unanimous", "{yes: 2}", "{yes: 2, no_objection_from: p}", "consensus") + one("", "", ", window: 5d, silence: consent") + "}]}}\n" +
+		"procedures: {v: {stages: [{rule: " + one("unanimous", "{yes: 2}", "{yes: 2, no_objection_from: p}, decides: when-won", "consensus") + one("", "", ", window: 5d, silence: consent") + "}]}}\n" +
 		"plans: {d: {terms: {a: x, b: true, c: 4}}}\nscript: [{at: 0h, propose: d, by: p}]\n"
 }
 

@@ -153,7 +153,7 @@ func TestWhatAFaultDoesToAMove(t *testing.T) {
 				"at: 6d, crash: south, for: 4d", "at: 7d, veto: pause, by: south"},
 			has: "(?s)Because of the crash of South's node, South's veto.*" +
 				"a partition contributed, and the crash of South's node kept its veto from counting"},
-		"a lost veto is told beside the move that decided": {stages: "{rule: {yes: 2, no_objection_from: [south]}, window: 3d}",
+		"a lost veto is told beside the move that decided": {stages: "{rule: {yes: 2, no_objection_from: [south]}, decides: when-won, window: 3d}",
 			script: []string{"at: 1h, isolate: [north, south], for: 4d", amend, veto, "at: 60h, consent: truce, by: lake"},
 			has:    "kept its veto from counting"},
 		"no fault is suspected if the replay has the party's answer": {stages: twice,

@@ -36,7 +36,7 @@ procedure:
 	src += "  stages:\n"
 	for _, name := range []string{"first", "second"} {
 		rule := one("{yes: 1}, veto: [rome]", "{yes: 1}, veto: [rome, bern]", "{yes: 2}, veto: [bern]", "consensus",
-			"{yes: 2, no_objection_from: [rome]}", "{yes: 1, consent_of: [rome]}", "{yes: 2}")
+			"{yes: 2, no_objection_from: [rome]}, decides: when-won", "{yes: 1, consent_of: [rome]}", "{yes: 2}")
 		src += fmt.Sprintf("    - {name: %s, rule: %s, window: 541min%s}\n", name, rule, one("", "", ", silence: consent"))
 	}
 	src += "script:\n  - {at: 0h, propose: truce, by: oslo}\n"

@@ -113,7 +113,7 @@ expect:
 		}
 		data, err := json.Marshal(report.JSON([]report.Run{*run}))
 		check(run.Report.Plans[0].Outcome == v.stored, "stored outcome")
-		check(slices.Equal(held, []bool{v.isVetoed, v.isVetoed, !v.isVetoed, !v.isVetoed, isStored}), "findings")
+		check(slices.Equal(held, []bool{v.isVetoed, v.isVetoed, !v.isVetoed, !v.isVetoed, v.isVetoed}), "findings")
 		beforeFailures, _, _ := strings.Cut(out.String(), "\nFAILED")
 		check(strings.Count(beforeFailures, ": VETOED by ") == mentions, "text")
 		check(err == nil && strings.Contains(string(data), "VETOED") == isStored, "JSON")

@@ -60,7 +60,7 @@ func Scenario(axis Axis, n int) []byte {
 	line("terms: %s", eachTerm(func() string { return "{choice: [o0, o1, o2]}" }))
 	rule := "unanimous"
 	if axis == Weighted {
-		rule = "{all: [{share: 55%}, {share: 65%, of: population}, {no_objection_from: [c0, c1]}]}"
+		rule = "{all: [{share: 55%}, {share: 65%, of: population}, {no_objection_from: [c0, c1]}]}, decides: when-won"
 	}
 	line("procedures: {signing: {stages: [{rule: %s, window: 10d}]}}\nplans:", rule)
 	for p := range size(1, Plans) {

@@ -76,7 +76,11 @@ func Read(e *console.Env, name string) (*Source, error) {
 		return nil, err
 	}
 	fitWarningsToExercise(s)
-	return withOneReading(e, &Source{Scenario: s, Text: text})
+	source, err := withOneReading(e, &Source{Scenario: s, Text: text})
+	if err != nil {
+		return source, err
+	}
+	return source, checkVetoes(e, source, source)
 }
 
 // ErrorText formats an error from [Read]. An error inside a file starts with its position, so that editors can find it.

@@ -94,11 +94,11 @@ func TestVoteFlagsGiveTheEditedFile(t *testing.T) {
 
 func TestVoteFlagsRemoveNoVetoUnnoticed(t *testing.T) {
 	for procedure, takesWindow := range map[string]bool{
-		"procedure: {rule: {yes: 2, no_objection_from: [south]}}":               true,
-		"procedure: {rule: {yes: 2, consent_of: [south]}, veto: [isle]}":        true,
-		"procedure: {rule: own}\nrules: {own: {consent_of: [south]}}":           true,
-		"procedure: {stages: [{rule: majority}, {rule: unanimous}]}":            false,
-		"procedures: {a: {rule: majority}, b: {rule: majority, veto: [south]}}": false,
+		"procedure: {rule: {yes: 2, no_objection_from: [south]}, decides: when-won}": true,
+		"procedure: {rule: {yes: 2, consent_of: [south]}, veto: [isle]}":             true,
+		"procedure: {rule: own}\nrules: {own: {consent_of: [south]}}":                true,
+		"procedure: {stages: [{rule: majority}, {rule: unanimous}]}":                 false,
+		"procedures: {a: {rule: majority}, b: {rule: majority, veto: [south]}}":      false,
 	} {
 		own := sourceOf(t, "capitals: [north, south, isle]\n"+procedure)
 		for flag, isTaken := range map[string]bool{"--rule=majority": false, "--veto=north": false, "--window=2d": takesWindow} {

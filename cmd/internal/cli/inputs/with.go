@@ -1,6 +1,7 @@
 package inputs
 
 import (
+	"errors"
 	"slices"
 	"strings"
 
@@ -32,6 +33,10 @@ func LoadWith(e *console.Env, c *cli.Context, names ...string) ([]*Source, error
 		}
 		if sources[i] != own {
 			NoteFormat(e, own)
+			if wrong, ok := errors.AsType[*model.Errors](checkVetoes(e, own, sources[i])); ok {
+				first := wrong.Problems[0] // its position is in a text that the user has not written
+				return nil, console.Usagef("%s with these flags: %s\n%s", own.File, first.Text, first.Hint)
+			}
 		}
 		fitWarningsToExercise(sources[i].Scenario)
 		warnOfChanges(e, own, sources[i])

@@ -30,3 +30,12 @@ func TestCommandsReadValuesAsFilesDo(t *testing.T) {
 		}
 	}
 }
+
+func TestSpellingOutTheDefaultChangesNoProcedure(t *testing.T) {
+	with := func(decides terms.DecisionTime) []terms.Procedure {
+		return []terms.Procedure{{Stages: []terms.Stage{{Decides: decides}}}}
+	}
+	if !SameProcedures(with(""), with(terms.WhenWon)) || SameProcedures(with(""), with(terms.AtClose)) {
+		t.Error(`only "when-won" must match a stage without "decides"`)
+	}
+}

@@ -2,6 +2,7 @@ package keep
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
@@ -84,11 +85,23 @@ func procedure(p *terms.Procedure, zone terms.Zone) (m mapping) {
 		stage.add("rule", rule(s.Rule))
 		stage.add("window", moment(terms.Moment{After: s.Window, At: s.Closes}, zone))
 		stage.add("silence", word(s.Silence))
-		stage.add("decides", word(s.Decides))
+		stage.add("decides", word(decides(s)))
 		stages = append(stages, "- "+stage.String())
 	}
 	m.addBlock("stages", stages)
 	return m
+}
+
+// decides spells out the default in a stage with "no_objection_from", as a file must.
+func decides(s terms.Stage) terms.DecisionTime {
+	if s.Decides == "" && hasVetoList(s.Rule) {
+		return terms.WhenWon
+	}
+	return s.Decides
+}
+
+func hasVetoList(r terms.Rule) bool {
+	return r.Kind == terms.RuleNoObjectionFrom || slices.ContainsFunc(r.Rules, hasVetoList)
 }
 
 func rule(r terms.Rule) string {

@@ -236,6 +236,12 @@ func (t *Typed) outcomes() (lines []string) {
 		claim.add("at", terse.Only(needsTime, span(t.horizon())))
 		lines = append(lines, "- "+claim.String())
 	}
+	isRefusedVeto := func(a act) bool {
+		return a.entry != nil && a.move.Verb == terms.VerbVeto && a.entry.Result.Code == terms.RefusedNotAllowed
+	}
+	if slices.ContainsFunc(t.acts, isRefusedVeto) { // see sim.CheckVetoes
+		lines = append(lines, "- {refused: veto}")
+	}
 	return lines
 }
 

@@ -148,6 +148,9 @@ func UnderCharter(conference *host.Conference, given *inputs.Source) (*model.Sce
 	if conference.Charter.Rules() == 3 && charter.Rules().Latest() == terms.NewestEdition() && !now.InfersTerms {
 		charter.Edition = 3
 	}
+	if agenda.SameProcedures(charter.Procedures, conference.Charter.Procedures) {
+		charter.Procedures = conference.Charter.Procedures
+	}
 	return now, conference.CheckCharter(&charter)
 }
 

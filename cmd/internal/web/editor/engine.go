@@ -164,7 +164,7 @@ func withoutExtras(whole *model.Scenario) *model.Scenario {
 		return nil
 	}
 	s := *whole
-	s.Format1 = nil // see Engine.checkFormat
+	s.Format1 = nil // see Engine.checkRuns
 	s.File, s.Expect, s.Parties = "the scenario", nil, slices.Clone(s.Parties)
 	for i := range s.Parties {
 		if p := s.Parties[i].Policy; p != nil && len(p.Program) > 0 {
@@ -220,7 +220,7 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 	}()
 	if q.Work == nil {
 		q.read(e.readings)
-		e.checkFormat(ctx, q)
+		e.checkRuns(ctx, q)
 	} else {
 		q.read(e.savedWork)
 		if q.lesson, err = e.lessonOf(q.Work); err != nil {
@@ -387,7 +387,7 @@ func (e *Engine) Opening(ctx context.Context, text, file string) (*Opening, erro
 	o := &Opening{Text: text, File: file, List: list}
 	q := &question{Text: text, Places: true}
 	q.read(e.readings)
-	e.checkFormat(ctx, q)
+	e.checkRuns(ctx, q)
 	if o.Quick, err = quick(ctx, q); err != nil {
 		return nil, err
 	}

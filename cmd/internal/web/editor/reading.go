@@ -28,7 +28,7 @@ type reading struct {
 	whole       *model.Scenario // with its expectations and programs
 	hasPrograms bool
 
-	refusal atomic.Pointer[[]model.Problem] // see Engine.checkFormat; nil until that is known
+	refusal atomic.Pointer[[]model.Problem] // see Engine.checkRuns; nil until that is known
 
 	playing sync.Mutex // protects run, so that two questions share one
 	run     *trace.Run // on nodes: see Engine.onNodes
@@ -74,24 +74,30 @@ func (q *question) read(all *readings) {
 	}
 }
 
-// checkFormat treats a file as one with a mistake if it has no "format" line, and its two readings end differently.
-func (e *Engine) checkFormat(ctx context.Context, q *question) {
+// checkRuns treats a file as one with a mistake if [sim.CheckFormat] or [sim.CheckVetoes] refuses it.
+func (e *Engine) checkRuns(ctx context.Context, q *question) {
 	r := q.reading
-	if r.whole == nil || r.whole.Format1 == nil {
+	if r.whole == nil {
 		return
 	}
 	if r.refusal.Load() == nil {
-		err := sim.CheckFormat(ctx, r.whole, func(s *model.Scenario) (*sim.Report, error) {
-			format := 2
+		onNodes := func(s *model.Scenario) (*sim.Report, error) {
+			text := []byte(r.text)
 			if s == r.whole.Format1 {
-				format = 1
+				text = edit.WithFormat(text, 1)
+			} else if r.whole.Format1 != nil {
+				text = edit.WithFormat(text, 2)
 			}
-			run, err := e.player(ctx, s, edit.WithFormat([]byte(r.text), format))
+			run, err := e.player(ctx, s, text)
 			if err != nil {
 				return nil, err
 			}
 			return run.Report, nil
-		})
+		}
+		err := sim.CheckFormat(ctx, r.whole, onNodes)
+		if err == nil {
+			err = sim.CheckVetoes(ctx, r.whole, onNodes)
+		}
 		var problems []model.Problem
 		if wrong, ok := errors.AsType[*model.Errors](err); ok {
 			problems = wrong.Problems

@@ -37,7 +37,7 @@ procedures:
     on_amendment: restart              # the other value is stay
     stages:
       - {name: drafting, members: [london, paris, kyiv], rule: all-drafters, window: 5d}
-      - {name: parties, members: [kyiv, moscow, washington], rule: accepted, window: 20d}
+      - {name: parties, members: [kyiv, moscow, washington], rule: accepted, window: 20d, decides: when-won}
 
 plans:
   truce:

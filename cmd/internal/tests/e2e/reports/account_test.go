@@ -34,7 +34,8 @@ func randomTalks(seed uint64) (text, faults string) {
 		text += fmt.Sprintf("  %s: %s\n", id, one("{}", fmt.Sprintf("{policy: {%sreplies_in: %dh}}", limits, 5+r.IntN(60))))
 	}
 	stage := func(name, members, rule string) string {
-		return fmt.Sprintf("{name: %s, members: [%s], rule: %s, window: 3d%s%s}", name, members, rule, one("", ", silence: consent"), one("", ", decides: at-close"))
+		return fmt.Sprintf("{name: %s, members: [%s], rule: %s, window: 3d%s%s}", name, members, rule, one("", ", silence: consent"),
+			one(", decides: when-won", ", decides: at-close"))
 	}
 	all := func() string {
 		return stage("all", "kyiv, moscow, paris", one("unanimous", "consensus", "{yes: 2}", "{yes: 1, no_objection_from: moscow}"))

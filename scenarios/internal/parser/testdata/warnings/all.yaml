@@ -6,7 +6,7 @@ procedures:
   way:
     stages:
       - {rule: {yes: 2}, window: 11d} # warning: procedures.way.stages[0].window: the window is longer than the run's horizon (10d)
-      - {rule: {yes: 2, no_objection_from: [kyiv, paris]}} # warning: procedures.way.stages[1].rule: the stage can pass before kyiv or paris has voted, and a later
+      - {rule: {yes: 2, no_objection_from: [kyiv, paris]}, decides: when-won}
       - {rule: {yes: 2, no_objection_from: [kyiv, paris]}, decides: at-close}
       - {rule: {yes: 2, no_objection_from: [kyiv, paris]}, silence: consent}
       - {rule: {consent_of: kyiv, no_objection_from: kyiv}}
