@@ -22,7 +22,7 @@ func drawScenario(t *rapid.T) string {
 	n := rapid.IntRange(2, 4).Draw(t, "capitals")
 	ids := []string{"a", "b", "c", "d"}[:n]
 	force := []string{"none", "un", "nato"}
-	b.WriteString("scenario: made-up\nhorizon: 10d\ncapitals:\n")
+	b.WriteString("format: 2\nscenario: made-up\nhorizon: 10d\ncapitals:\n")
 	for _, id := range ids {
 		switch rapid.IntRange(0, 3).Draw(t, "policy of "+id) {
 		case 0:
