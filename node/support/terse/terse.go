@@ -1,5 +1,6 @@
 // Package terse has the small loops and conditions that many packages need, each as one expression.
 // It knows nothing of Parley.
+// This package serves the parley command. To play a scenario, use [github.com/parley-sim/parley/sim].
 package terse
 
 // Each converts each item. Like slices.Clone, it keeps nil apart from an empty list.

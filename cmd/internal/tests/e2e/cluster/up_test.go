@@ -199,7 +199,7 @@ func TestFolderOfACapitalIsLost(t *testing.T) {
 			t.Errorf("parley %s: got %s%s, want %q, and the notice %q", strings.Join(args, " "), out, stderr, wantOut, wantErr)
 		}
 	}
-	do("3 capitals", "", "up", harness.Talks, "--detach")
+	do("3 capitals", "it is read as format 2", "up", harness.Talks, "--detach")
 	c, _ := openCluster(t, folder)
 	kill(t, configOf(c, "moscow"), syscall.SIGTERM) // a node of parley up would end with its folder
 	harness.StartParley(t, "node", "--config", filepath.Join(moscow, host.ConfigFile)).WaitFor("listening")
