@@ -59,7 +59,8 @@ func (r judge) comparePlan(e *model.Expectation, facts *FindingFacts) (bool, str
 		note(e.Stage == p.Stage, "in stage %s", p.Stage)
 	}
 	if len(e.BlockedBy) > 0 {
-		blockers := blockedBy(p)
+		blocks, _ := veto.Blockers(p, r.keptOutOf(p))
+		blockers := blocks.Capitals()
 		facts.Blockers = blockers
 		ok := p.Outcome != terms.Adopted
 		for _, id := range e.BlockedBy {
@@ -239,23 +240,6 @@ func statusSince(p *terms.PlanView) terms.Instant {
 		return p.Agreement.Until
 	}
 	return p.DecidedAt
-}
-
-// blockedBy lists the capitals that prevent a plan from passing, or that made it fail: those that
-// veto or object, and those whose consent is missing.
-func blockedBy(p *terms.PlanView) []string {
-	var ids []string
-	for _, why := range p.Because {
-		switch why.Kind {
-		case terms.ReasonVeto, terms.ReasonObjection, terms.ReasonMissing:
-			for _, id := range why.Capitals {
-				if !slices.Contains(ids, id) {
-					ids = append(ids, id)
-				}
-			}
-		}
-	}
-	return ids
 }
 
 // consentsTo says whose consent to the present text of a plan counts.

@@ -25,6 +25,13 @@ type hearing struct {
 
 	read    int       // how many entries of the record were looked at
 	waiting []unaware // for the votes that are open
+	down    []downtime
+}
+
+// downtime is a stretch between two events in which the machine of a capital was down.
+type downtime struct {
+	capital     *capital
+	from, until terms.Instant
 }
 
 // unaware is a capital that has not applied the entry that opened a vote.
@@ -38,6 +45,11 @@ type unaware struct {
 func (h *hearing) noteUnheard(until terms.Instant) {
 	if !h.machines.faulted || h.brief {
 		return
+	}
+	for _, c := range h.capitals {
+		if c.machine == nil {
+			h.down = append(h.down, downtime{c, h.now, until})
+		}
 	}
 	for ; h.read < len(h.report.Record); h.read++ {
 		entry := &h.report.Record[h.read]
@@ -73,6 +85,20 @@ func (h *hearing) stopWaiting(done func(*unaware) bool) {
 		}
 		return true
 	})
+}
+
+// missed reports whether a capital was down or knew nothing of a plan's last vote at an instant, and whether it has
+// heard of that vote late.
+func (h *hearing) missed(c *capital, v *terms.PlanView, at terms.Instant) (isCutOff, heardLate bool) {
+	isDown := at == h.now && c.machine == nil || slices.ContainsFunc(h.down, func(d downtime) bool {
+		return d.capital == c && d.from <= at && at < d.until
+	})
+	isOfVote := func(x Unheard) bool { return x.Capital == c.id && x.Plan == v.ID && x.Opened == v.Opened }
+	if i := slices.IndexFunc(h.report.Unheard, isOfVote); i >= 0 {
+		x := h.report.Unheard[i]
+		return isDown || !x.Heard || x.Until > at, true
+	}
+	return isDown || slices.ContainsFunc(h.waiting, func(x unaware) bool { return isOfVote(x.Unheard) }), false
 }
 
 // finish adds the capitals that still know nothing at the end of the run.

@@ -31,6 +31,7 @@ type cues struct {
 	of     map[scripted]cue
 	stages map[policy.Matter]terms.Instant // when each stage opened
 	texts  map[string][]*Played            // the move that made each version of a plan
+	record []terms.Entry                   // of the rehearsal
 
 	learning bool // the rehearsal is under way
 }
@@ -141,6 +142,7 @@ func (rh *rehearsal) endLearning() *cues {
 		}
 	}
 	rh.cues.learning, rh.cues.stages = false, stagesOf(rh.report.Timeline)
+	rh.cues.record = rh.report.Record
 	return rh.cues
 }
 

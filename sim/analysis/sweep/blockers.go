@@ -9,6 +9,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/internal/veto"
 )
 
 // Blocker is a capital that blocked a plan: by a veto, an objection or a missing consent. A missing
@@ -32,35 +33,23 @@ type Together struct {
 // maxTogether limits how many different groups of blockers are counted, since each needs memory.
 const maxTogether = 100_000
 
-// removeHindered takes the capitals whose votes a fault kept from counting out of the blocks of a run.
-// direct is the same run without nodes.
-func (r *Result) removeHindered(played, direct *sim.Report) {
-	accounts := sync.OnceValue(func() []*account.Plan { return account.WithoutReplays(played) })
-	for i := range played.Plans {
-		id := played.Plans[i].ID
-		var kept []Block
-		for _, b := range r.Plans[id].Blocked {
-			b.Capitals = slices.DeleteFunc(slices.Clone(b.Capitals), func(capital string) bool {
-				a := accounts()[i].Answer(capital)
-				if a == nil || a.Fault == nil {
-					return false
-				}
-				// The record can have an earlier answer, which the hindered one would have replaced.
-				return a.Is == account.KeptOut || a.Fault.IsOfAnswer() && !isBlockedBy(viewOf(direct, id), b.Kind, capital)
-			})
-			if len(b.Capitals) > 0 {
-				kept = append(kept, b)
-			}
-		}
-		r.Plans[id].Blocked = kept
+// blocksOf returns blockers as a results file stores them.
+func blocksOf(blockers veto.Blocks) []Block {
+	var all []Block
+	for _, b := range blockers {
+		all = append(all, Block(b))
 	}
+	return all
 }
 
-// isBlockedBy reports whether a plan, which can be nil, has a reason of a kind that names a capital.
-func isBlockedBy(p *terms.PlanView, kind terms.ReasonKind, capital string) bool {
-	return p != nil && slices.ContainsFunc(p.Because, func(why terms.Reason) bool {
-		return why.Kind == kind && slices.Contains(why.Capitals, capital)
-	})
+// excuseKeptOut replaces the blockers of a run with faults by those of its account, which knows what the faults did.
+func (r *Result) excuseKeptOut(played *sim.Report) {
+	accounts := sync.OnceValue(func() []*account.Plan { return account.WithoutReplays(played) })
+	for i := range played.Plans {
+		if p := r.Plans[played.Plans[i].ID]; p.Blocked != nil {
+			p.Blocked = blocksOf(accounts()[i].Blockers)
+		}
+	}
 }
 
 // addBlockers counts who blocked the plan in one run.

@@ -23,6 +23,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/veto"
 )
 
 // Kind is what a party has answered. The values are those of the JSON key "answer".
@@ -191,6 +192,9 @@ type Plan struct {
 	Absence NoVersion // why its View has no version, if that is so
 
 	VetoedBy []string // whose vetoes have stopped it; its stored outcome can be "rejected"
+
+	Blockers veto.Blocks // who keeps it from passing, or made it fail, and how
+	Excused  []string    // those whom the rules count against it only because a fault kept their answer out
 
 	PassedOver []PassedOver // the veto holders without whom it was adopted, stage by stage; nil unless it is adopted
 

@@ -40,6 +40,7 @@ func (b *Book) Plan(v *terms.PlanView) *Plan {
 			p.extensions = b.extensionsOf(v)
 		}
 	}
+	b.addBlockers(p)
 	b.addHindrances(p)
 	b.addCause(p)
 	return p

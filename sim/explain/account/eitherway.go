@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/internal/veto"
 )
 
 // FailsEitherWay reports whether a plan fails with the faults of its run, and without them.
@@ -29,16 +30,13 @@ func (p *Plan) HasOtherBlockers() bool {
 // Then those who gave none have not stopped it.
 func (p *Plan) NeededNoMoreAnswers() bool {
 	isKeptOut := func(a Answer) bool { return a.Is == KeptOut }
-	return p.FailsEitherWay() && slices.ContainsFunc(p.Answers, isKeptOut) && len(MissingConsents(p.Faultless)) == 0
+	return p.FailsEitherWay() && slices.ContainsFunc(p.Answers, isKeptOut) && p.MissingWithoutFaults() == nil
 }
 
-// MissingConsents returns those whose consent a plan has needed and not got.
-func MissingConsents(v *terms.PlanView) []string {
-	return slices.DeleteFunc(slices.Concat(v.Tally.Abstain, v.Tally.Absent), func(id string) bool {
-		return !slices.ContainsFunc(v.Because, func(r terms.Reason) bool {
-			return r.Kind == terms.ReasonMissing && slices.Contains(r.Capitals, id)
-		})
-	})
+// MissingWithoutFaults returns those whose consent a plan needs and does not get in the run without faults.
+func (p *Plan) MissingWithoutFaults() []string {
+	blocks, _ := veto.Blockers(p.Faultless, nil)
+	return blocks.Capitals(terms.ReasonMissing)
 }
 
 // LooksOtherwise reports whether a plan ends in another state than without faults, even if they did not decide.

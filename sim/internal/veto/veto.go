@@ -1,4 +1,5 @@
-// Package veto reads from stored votes and refusals what a veto has done. The rules never ask it, so it
+// Package veto reads from stored votes and refusals who has blocked a plan, and what a veto has done.
+// The rules never ask it, so it
 // changes no record, and is no part of an edition.
 // It returns facts, and writes no sentence.
 package veto

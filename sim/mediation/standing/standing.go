@@ -43,7 +43,7 @@ type Standing struct {
 	Party    string
 	Is       Kind
 	Computed bool // nobody has said this
-	Needed   bool // the draft is not adopted, and this answer is among the reasons
+	Needed   bool // it is among those who block the draft
 
 	Terms   []string         // what it cited; if computed, all articles that are outside its limits
 	Unknown []string         // with NoKnownObjection: the articles on which its position is not known
@@ -154,10 +154,7 @@ func (b *Book) Parties(procedure string, text []terms.Setting) (ids []string) {
 // of adds to the recorded answer of a party whether the party said it, and what is assumed of the party.
 func (b *Book) of(told *account.Plan, a account.Answer, closed bool) Standing {
 	v, in, party := told.View, b.votes[told.View.ID], a.Capital
-	x := Standing{Party: party, Limits: b.Assess(v, party)}
-	x.Needed = v.Outcome != terms.Adopted && slices.ContainsFunc(v.Because, func(r terms.Reason) bool {
-		return (r.Kind == terms.ReasonVeto || r.Kind == terms.ReasonObjection || r.Kind == terms.ReasonMissing) && slices.Contains(r.Capitals, party)
-	})
+	x := Standing{Party: party, Needed: told.IsBlockedBy(party), Limits: b.Assess(v, party)}
 	x.Is, x.Until = exitOf(v.Agreement, party)
 	if x.Is != 0 {
 		return x

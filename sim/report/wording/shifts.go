@@ -33,7 +33,7 @@ func (w Words) otherFailure(p *account.Plan) string {
 	x := p.Faultless
 	words := terse.Only(x.Version != max(1, p.View.Version), fmt.Sprint(" at version ", x.Version))
 	words += terse.Only(x.Stage != p.View.Stage, w.InStage(x.Procedure, x.Stage))
-	if missing := account.MissingConsents(x); len(x.Tally.Object) == 0 && len(missing) > 0 {
+	if missing := p.MissingWithoutFaults(); len(x.Tally.Object) == 0 && len(missing) > 0 {
 		return words + " for lack of the consent of " + w.ListAmid(missing)
 	}
 	return words + terse.Only(p.HasOtherBlockers(), w.noFrom(x))

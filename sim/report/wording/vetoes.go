@@ -42,13 +42,7 @@ func (w Words) vetoedBy(stored terms.Outcome, capitals []string) string {
 
 // Blockers says who stands in the way of a plan, without their reasons, in one sentence for each kind of answer.
 func (w Words) Blockers(p *account.Plan) []string {
-	var blocking []account.Answer
-	for _, a := range p.Present().Answers {
-		names := func(r terms.Reason) bool { return slices.Contains(r.Capitals, a.Capital) }
-		if a.Counts != terms.Consent && slices.ContainsFunc(p.View.Because, names) {
-			blocking = append(blocking, a)
-		}
-	}
+	blocking := slices.DeleteFunc(slices.Clone(p.Present().Answers), func(a account.Answer) bool { return !p.IsBlockedBy(a.Capital) })
 	return terse.Each(w.groupsOf(blocking), func(g positionGroup) string { return w.ListAll(g.capitals) + " " + g.did + "." })
 }
 

@@ -158,17 +158,14 @@ var refusals = [][]refusal{{
 
 // blockers names the parties that the rule needs, and that have not consented.
 func (c *Conference) blockers(p *account.Plan) string {
-	needed := map[string]bool{}
-	for _, r := range p.View.Because {
-		for _, id := range r.Capitals {
-			needed[id] = needed[id] || r.Kind != terms.ReasonNoQuorum
-		}
+	isNamed := func(a account.Answer) bool { // of an excused party, the sentence names the fault
+		return p.IsBlockedBy(a.Capital) || !a.IsMove() && slices.Contains(p.Excused, a.Capital)
 	}
 	isOpen := p.View.Outcome == terms.Open
 	for _, group := range refusals {
 		var clauses []string
 		for _, r := range group {
-			ids := account.Who(p.Answers, func(a account.Answer) bool { return r.is(a) && (needed[a.Capital] || isOpen && a.Is == account.Vetoed) })
+			ids := account.Who(p.Answers, func(a account.Answer) bool { return r.is(a) && (isNamed(a) || isOpen && a.Is == account.Vetoed) })
 			switch {
 			case ids == nil:
 			case !isOpen && len(ids) <= mostInHeadline && p.Answer(ids[0]).Is == account.OnCondition:
