@@ -65,7 +65,7 @@ func blockersOf(t *testing.T, story string) (all [][]string) {
 	for _, p := range s.Plans {
 		s.Expect = append(s.Expect, model.Expectation{Text: p.ID, Plan: p.ID, BlockedBy: []string{s.Charter.Capitals[0].ID}})
 	}
-	swept, err := sweep.New(sweep.Config{Text: story, Runs: 1, Seed: 1}, s)
+	swept, err := sweep.New(sweep.Config{Text: story, Runs: 2, Seed: 1}, s)
 	if err != nil {
 		t.Fatal(err)
 	}
