@@ -94,6 +94,16 @@ func (b *Ballot) Vetoes(i int) bool {
 	return !b.Wins(p)
 }
 
+// VetoHolders returns the voters that have a veto, in their order: see [Ballot.Vetoes].
+func (b *Ballot) VetoHolders() (ids []string) {
+	for i, v := range b.voters {
+		if b.Vetoes(i) {
+			ids = append(ids, v.ID)
+		}
+	}
+	return ids
+}
+
 // withAbsentConsenting returns a copy of p in which every absent voter consents.
 func withAbsentConsenting(p []Position) []Position {
 	q := slices.Clone(p)

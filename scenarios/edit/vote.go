@@ -181,10 +181,5 @@ func vetoHolders(charter *terms.Charter, text []terms.Setting) (holders []string
 	if err != nil {
 		return nil, 0
 	}
-	for i, voter := range ballot.Voters() {
-		if ballot.Vetoes(i) {
-			holders = append(holders, voter.ID)
-		}
-	}
-	return holders, len(ballot.Voters())
+	return ballot.VetoHolders(), len(ballot.Voters())
 }

@@ -66,9 +66,9 @@ func Holders(ballots Ballots, v *terms.PlanView, among []string) (capitals []str
 	if ballot == nil {
 		return nil
 	}
-	for i, voter := range ballot.Voters() {
-		if slices.Contains(among, voter.ID) && ballot.Vetoes(i) {
-			capitals = append(capitals, voter.ID)
+	for _, id := range ballot.VetoHolders() {
+		if slices.Contains(among, id) {
+			capitals = append(capitals, id)
 		}
 	}
 	return capitals

@@ -22,8 +22,8 @@ import (
 // TestAllOutputsNameTheSameBlockers compares "expect" with the report, a sweep, the pages, and the standings that a
 // briefing words. None may name a capital whose vote a fault kept out.
 func TestAllOutputsNameTheSameBlockers(t *testing.T) {
-	for _, seed := range depth.Seeds(uint64(40)) {
-		for _, story := range []string{grown.Several(seed), grown.Overlapping(seed), withPolicies(grown.Several(seed))} {
+	for _, seed := range depth.Seeds(uint64(400)) {
+		for _, story := range []string{grown.Several(seed), grown.Overlapping(seed), withPolicies(grown.Several(seed)), withPolicies(grown.Overlapping(seed)), grown.Several(seed)+"answers_wait: false\n",grown.Overlapping(seed)+"answers_wait: false\n"} {
 			blockersOf(t, story)
 		}
 	}

@@ -84,6 +84,8 @@ type Table struct {
 	Plan  terms.PlanView // the plan that changed last
 	Now   Moment         // the same plan, in words
 	Story []Event        // what has happened, move by move
+
+	VetoedBy []string // whose vetoes have stopped that plan
 }
 
 // Event is an entry of the record, with a description of the plan after this entry. The field Story
@@ -125,5 +127,6 @@ func (c *Conference) Follow(record []terms.Entry) *Table {
 	}
 	t.Now = c.Moment(c.Plan, false)
 	t.Plan, _ = c.State.Plan(c.Plan)
+	t.VetoedBy = c.Book.Account(&t.Plan).VetoedBy
 	return t
 }
