@@ -16,16 +16,16 @@ func (b *Book) addBlockers(p *Plan) {
 		if i < 0 {
 			return "", false
 		}
-		return b.keptOut(&answers[i])
+		return b.keptOut(&answers[i], p.View.ID)
 	})
 }
 
 // keptOut is a [veto.KeptOut] for the party of an answer.
-func (b *Book) keptOut(a *Answer) (terms.Verb, bool) {
+func (b *Book) keptOut(a *Answer, plan string) (terms.Verb, bool) {
 	h := a.Fault
 	isLost := h != nil && h.IsOfAnswer()
 	if !a.IsMove() {
-		return "", isLost || a.Is == KeptOut || a.Withheld != nil || b.machines.cameEarly(a.Refused)
+		return "", isLost || a.Is == KeptOut || a.Withheld != nil || b.cameEarly(a.Capital, plan)
 	}
 	if !isLost {
 		return "", false
@@ -34,11 +34,18 @@ func (b *Book) keptOut(a *Answer) (terms.Verb, bool) {
 	return h.Move.Verb, !isReplaced
 }
 
-// cameEarly reports whether an answer was refused because a fault had delayed what it answers. It can be nil.
-func (m *machines) cameEarly(refused *terms.Entry) bool {
-	return refused != nil && m.run != nil && slices.ContainsFunc(m.run.early, func(x *sim.Played) bool {
-		return x.Number == refused.Move.Number && isAlike(&x.Move, &refused.Move)
-	})
+// cameEarly reports whether the last answer of a capital to a plan was refused, because a fault had delayed what it answers.
+func (b *Book) cameEarly(capital, plan string) bool {
+	r := b.machines.run
+	if r == nil || !r.hasEarlyMoves {
+		return false
+	}
+	for _, it := range slices.Backward(r.report.Timeline) {
+		if m := it.Move; it.Kind == sim.ItemMove && it.At <= b.now && m.Capital == capital && m.Plan == plan && m.IsAnswer() {
+			return m.Early && m.Code != ""
+		}
+	}
+	return false
 }
 
 // IsBlockedBy reports whether a capital is among the Blockers of a plan.

@@ -25,9 +25,7 @@ type heldMove struct {
 // takeFate notes a move that faults or the script have held. after is the log index of the last move before it.
 func (r *Run) takeFate(m *sim.Played, after uint64) {
 	f := &m.Fate
-	if m.Early {
-		r.early = append(r.early, m)
-	}
+	r.hasEarlyMoves = r.hasEarlyMoves || m.Early
 	isStillEarly := m.Code == terms.RefusedUnknown // what it answers is not there yet, so its own delay did no harm
 	switch {
 	case f.IsWithheld():

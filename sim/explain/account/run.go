@@ -73,7 +73,8 @@ type Run struct {
 	heldBy   map[string][]*heldMove // the same, by capital
 	dropped  []*sim.Played
 	withheld []*sim.Played // answers: see [sim.Fate.IsWithheld]
-	early    []*sim.Played // see [sim.Played.Early]
+
+	hasEarlyMoves bool // see [sim.Played.Early]
 
 	ledger     func() outages.Ledger
 	failures   func() []*Failure

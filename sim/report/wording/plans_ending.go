@@ -223,6 +223,7 @@ func (w Words) WhyNotAdopted(p *account.Plan, failed []string) []Line {
 		}
 		named = append(named, account.Who(p.Answers, isExplained)...)
 	}
+	blameless := slices.Concat(failed, p.Excused)
 	var refusals, missing []string
 	var rule, closed []Line
 	for _, r := range v.Because {
@@ -239,9 +240,9 @@ func (w Words) WhyNotAdopted(p *account.Plan, failed []string) []Line {
 			if !w.InRows { // a row says how the vote closed
 				closed = append(closed, Line{Text: w.Reason(v.ID, &r), Kind: aboutRefusal})
 			}
-			missing = append(missing, w.missing(p, Without(f.Absent, named), failed, ", either.")...)
+			missing = append(missing, w.missing(p, Without(f.Absent, named), blameless, ", either.")...)
 		case r.Facts != nil && r.Kind == terms.ReasonMissing && !f.Abstained:
-			missing = append(missing, w.missing(p, Without(r.Capitals, named), failed, ".")...)
+			missing = append(missing, w.missing(p, Without(r.Capitals, named), blameless, ".")...)
 		case r.Facts != nil && r.Kind == terms.ReasonObjection:
 			if r.Capitals = Without(r.Capitals, named); len(r.Capitals) > 0 {
 				refusals = append(refusals, w.Reason(v.ID, &r))

@@ -22,9 +22,9 @@ import (
 // TestAllOutputsNameTheSameBlockers compares "expect" with the report, a sweep, the pages, and the standings that a
 // briefing words. None may name a capital whose vote a fault kept out.
 func TestAllOutputsNameTheSameBlockers(t *testing.T) {
-	for _, seed := range depth.Seeds(uint64(400)) {
-		for _, story := range []string{grown.Several(seed), grown.Overlapping(seed), withPolicies(grown.Several(seed)), withPolicies(grown.Overlapping(seed)), grown.Several(seed)+"answers_wait: false\n",grown.Overlapping(seed)+"answers_wait: false\n"} {
-			blockersOf(t, story)
+	for _, seed := range depth.Seeds(uint64(3000)) {
+		for _, story := range []string{grown.Several(seed + 1), grown.Overlapping(seed)} {
+			blockersOf(t, []string{story, withPolicies(story), story + "answers_wait: false\n"}[seed%3])
 		}
 	}
 }
@@ -33,7 +33,7 @@ func TestAllOutputsNameTheSameBlockers(t *testing.T) {
 func withPolicies(story string) string {
 	story = strings.Replace(story, "capitals: [north, south, isle, hill, lake]", "capitals: {north: {}, south: {}, "+
 		"isle: {policy: {replies_in: 30h}}, hill: {policy: {replies_in: 2d}}, lake: {policy: {otherwise: silence}}}", 1)
-	return regexp.MustCompile(`(?m)^.*(consent|object|abstain): p.*(isle|hill|lake).*\n`).ReplaceAllString(story, "")
+	return regexp.MustCompile(`(?m)^.*(consent|object|abstain|veto): .*(isle|hill|lake).*\n`).ReplaceAllString(story, "")
 }
 
 func TestWhoBlocksBesideFaults(t *testing.T) {

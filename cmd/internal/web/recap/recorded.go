@@ -159,7 +159,8 @@ var refusals = [][]refusal{{
 // blockers names the parties that the rule needs, and that have not consented.
 func (c *Conference) blockers(p *account.Plan) string {
 	isNamed := func(a account.Answer) bool { // of an excused party, the sentence names the fault
-		return p.IsBlockedBy(a.Capital) || !a.IsMove() && slices.Contains(p.Excused, a.Capital)
+		hasCause := a.Is == account.KeptOut || a.Attempt() != account.NoAttempt
+		return p.IsBlockedBy(a.Capital) || hasCause && slices.Contains(p.Excused, a.Capital)
 	}
 	isOpen := p.View.Outcome == terms.Open
 	for _, group := range refusals {
