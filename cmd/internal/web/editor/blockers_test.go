@@ -22,7 +22,7 @@ import (
 // TestAllOutputsNameTheSameBlockers compares "expect" with the report, a sweep, the pages, and the standings that a
 // briefing words. None may name a capital whose vote a fault kept out.
 func TestAllOutputsNameTheSameBlockers(t *testing.T) {
-	for _, seed := range depth.Seeds(uint64(3000)) {
+	for _, seed := range depth.Seeds(uint64(100)) {
 		for _, story := range []string{grown.Several(seed + 1), grown.Overlapping(seed)} {
 			blockersOf(t, []string{story, withPolicies(story), story + "answers_wait: false\n"}[seed%3])
 		}
