@@ -147,7 +147,7 @@ func TestNothingHoldsOfATimeThatWasNotPlayed(t *testing.T) {
 
 func TestAFaultThatDecidedNoOutcomeIsNotInTheLastLine(t *testing.T) {
 	const cut = "{at: 1h, isolate: south}, {at: 2d, heal: everything}"
-	run := reporttest.PlayOnMachines(t, talks("policy: {replies_in: 3h}", "", cut, "{plan: truce, blocked_by: south, at: 1d}"))
+	run := reporttest.PlayOnMachines(t, talks("policy: {replies_in: 3h}", "", cut, "{plan: truce, outcome: open, at: 1d}"))
 	all, _ := outputs(t, run)
 	if got, want := all["--quiet"], "held  blame: 1 of 1 expectations; truce in force\n"; got != want {
 		t.Errorf("got  %swant %s", got, want)

@@ -7,36 +7,43 @@ import (
 	"github.com/parley-sim/parley/sim/internal/veto"
 )
 
-// This file tells "blocked_by" whose answers faults have kept out of a vote. It reads the run while that goes on;
+// excuses tells "blocked_by" whose answers faults have kept out of a vote. It reads the run while that goes on;
 // package account reads the same from the finished report.
+type excuses struct {
+	*env
+	machines  *machines
+	rehearsal *rehearsal
+	gate      *gate
+	hearing   *hearing
+}
 
 // keptOutOf returns whose answers faults have kept out of the last vote on a plan so far.
-func (ev *evaluator) keptOutOf(v *terms.PlanView) veto.KeptOut {
-	if !ev.machines.faulted {
+func (x *excuses) keptOutOf(v *terms.PlanView) veto.KeptOut {
+	if !x.machines.faulted {
 		return nil
 	}
 	return func(id string) (terms.Verb, bool) {
-		c := ev.byID[id]
+		c := x.byID[id]
 		if c == nil { // a live cluster can have more capitals than the file
 			return "", false
 		}
-		moves := ev.movesOf(c)
+		moves := x.movesOf(c)
 		spoken := lastWord(moves, v)
 		if answer, isLost := lostAnswer(moves, v, spoken); isLost || spoken != nil {
 			return answer, isLost
 		}
-		return "", missesItsText(moves, v) || ev.isSilenced(c, v)
+		return "", missesItsText(moves, v) || x.isSilenced(c, v)
 	}
 }
 
 // movesOf returns the moves that a capital has made so far, or would have made with a running node.
-func (ev *evaluator) movesOf(c *capital) (all []*Played) {
-	for i := range ev.report.Timeline {
-		if it := &ev.report.Timeline[i]; (it.Kind == ItemMove || it.Kind == ItemDropped) && it.Move.Capital == c.id {
+func (x *excuses) movesOf(c *capital) (all []*Played) {
+	for i := range x.report.Timeline {
+		if it := &x.report.Timeline[i]; (it.Kind == ItemMove || it.Kind == ItemDropped) && it.Move.Capital == c.id {
 			all = append(all, it.Move)
 		}
 	}
-	for _, p := range ev.gate.leftOver(c) {
+	for _, p := range x.gate.leftOver(c) {
 		if !p.inTimeline {
 			all = append(all, p.played)
 		}
@@ -103,22 +110,22 @@ func missesItsText(moves []*Played, v *terms.PlanView) bool {
 
 // isSilenced reports whether a policy or a program has made no move in a vote only because of a fault.
 // The script makes its moves whatever happens to the nodes.
-func (ev *evaluator) isSilenced(c *capital, v *terms.PlanView) bool {
+func (x *excuses) isSilenced(c *capital, v *terms.PlanView) bool {
 	if c.policy == nil && c.program == nil {
 		return false
 	}
-	if w, isModel := ev.machines.world.(*direct); isModel && ev.brief {
+	if w, isModel := x.machines.world.(*direct); isModel && x.brief {
 		w.fail("who has blocked a plan depends on who has heard of it")
 		return false
 	}
-	last := ev.now
+	last := x.now
 	if v.Outcome != terms.Open {
 		last = v.DecidedAt - 1 // who is back only at the close had no time to answer
 	}
-	isCutOff, heardLate := ev.hearing.missed(c, v, last)
-	isCutOff = isCutOff || v.Outcome == terms.Open && ev.report.NoQuorum
-	cues := ev.rehearsal.cues
-	if cues == nil || len(Programs(ev.scenario)) > 0 { // no run shows what it would have done
+	isCutOff, heardLate := x.hearing.missed(c, v, last)
+	isCutOff = isCutOff || v.Outcome == terms.Open && x.report.NoQuorum
+	cues := x.rehearsal.cues
+	if cues == nil || len(Programs(x.scenario)) > 0 { // no run shows what it would have done
 		return isCutOff
 	}
 	return slices.ContainsFunc(cues.record, func(e terms.Entry) bool {
