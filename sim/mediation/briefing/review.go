@@ -130,7 +130,7 @@ func (q *question) allOf(p *paper, conditions []string) string {
 }
 
 // wasCalledBeforeSilence reports whether a call ended a vote in which silence would have counted as consent.
-// The search counts such silence.
+// The search counts such silence if the script does not tell when the call comes.
 func (q *question) wasCalledBeforeSilence(p *paper) bool {
 	isCall := func(m standing.Move) bool {
 		return m.Move.Verb == terms.VerbCall && m.Move.Plan == p.plan.ID && !m.Result.Refused

@@ -73,7 +73,7 @@ func (f *Finder) spacesOf(drafts []Draft) (spaces []*space) {
 	byKey := map[string]*space{}
 	for _, d := range sortedDrafts(drafts) {
 		vote, start := f.vote(d), f.model.optionsOf(d.Text)
-		key := fmt.Append(nil, d.Procedure, vote.usual, vote.author, vote.callers)
+		key := fmt.Append(nil, d.Procedure, vote.usual, vote.author, vote.callers, vote.calledEarly)
 		for v, o := range start {
 			if o == f.model.vars[v].absent() {
 				key = fmt.Append(key, " ", v)

@@ -17,6 +17,9 @@ func (sp *space) plays(w *Way) bool {
 	for i := range procedure.Stages {
 		if stage := &procedure.Stages[i]; hasDeadline(stage) {
 			stage.Window, stage.Closes = terms.Hour, 0
+			if v.calledEarly[i] {
+				stage.Silence = ""
+			}
 		} else if len(v.callers) > 0 {
 			stage.Window, stage.Silence = terms.Hour, ""
 		}

@@ -83,8 +83,7 @@ func (v *Vote) counted(b *ballot, n, i int, answer terms.Position) terms.Positio
 	if n > 0 && b.parties[i] == v.author {
 		answer = terms.Absent
 	}
-	stage := &v.procedure.Stages[n]
-	if answer == terms.Absent && stage.Silence == terms.SilenceConsent && hasDeadline(stage) && b.Voters()[i].Member && !v.all {
+	if answer == terms.Absent && v.countsSilence(n) && b.Voters()[i].Member && !v.all {
 		return terms.Consent
 	}
 	return answer

@@ -16,6 +16,8 @@ type Vote struct {
 	callers   []string // those that end the vote in the script, so that it closes even without a deadline
 	author    int      // a party without a policy whose only answer is its proposal; or nobody
 
+	calledEarly []bool // by stage: see earlyCalls
+
 	usual    []terms.Position // by party: its answer to a text that breaks none of its limits
 	scripted []bool           // by party: it has no policy, so this is its answer to every text
 
@@ -62,6 +64,7 @@ func NewVote(s *model.Scenario, plan string, procedure *terms.Procedure) *Vote {
 	for _, stage := range procedure.Stages {
 		v.objecting = v.objecting || hasQuorum(stage.Rule) || stage.Decides.WaitsForAll() && !hasDeadline(&stage)
 	}
+	v.calledEarly = v.earlyCalls(plan)
 	return v
 }
 
