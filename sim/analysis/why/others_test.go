@@ -78,3 +78,12 @@ func TestNoMachinesKeepsFaultsOutOfTheLists(t *testing.T) {
 		}
 	}
 }
+
+func TestAFailedShareShowsItsArithmetic(t *testing.T) {
+	const file = `format: 2
+capitals: {a: {weights: {population: 64}}, b: {weights: {population: 36}}}
+procedure: {rule: {share: 65%, of: population}, window: 5d}
+script: [{at: day 1, propose: aid, by: a}]
+`
+	wantInOrder(t, printed(t, file, explain(t, testPlayer{t: t}, file, why.Options{})), "64% of the population; 65% needed.")
+}

@@ -177,7 +177,11 @@ func (w Words) EndingOf(told *account.Plan, failed []string, shown []terms.PlanV
 		p.Lines, p.Steps = slices.Concat(w.AboutAgreement(told), w.textLines(v, shown)), w.StepTable(v.Agreement)
 	default:
 		counted := slices.DeleteFunc(slices.Clone(told.Present().Answers), func(a account.Answer) bool { return !a.IsMove() && slices.Contains(failed, a.Capital) })
-		p.Lines = slices.Concat(p.Lines, w.WhyNotAdopted(told, failed), w.SilenceLines(told), w.WaitLines(told, failed),
+		p.Lines = w.WhyNotAdopted(told, failed)
+		if shares := w.Shortfalls(v); shares != "" {
+			p.Lines = append(p.Lines, Line{Text: shares, Kind: AboutRule})
+		}
+		p.Lines = slices.Concat(p.Lines, w.SilenceLines(told), w.WaitLines(told, failed),
 			Details(AboutTally, w.tally(counted)), w.textLines(v, shown))
 	}
 	switch fault := (Line{Text: w.Technical(told), Machine: true, Kind: AboutFault}); {
@@ -302,9 +306,11 @@ func OutcomeIs(o terms.Outcome) string {
 
 // Wins reports whether a vote would pass if it closed with a tally. The ballot can be nil.
 func Wins(ballot *terms.Ballot, t *terms.Tally) bool {
-	if ballot == nil {
-		return false
-	}
+	return ballot != nil && ballot.Wins(positionsIn(ballot, t))
+}
+
+// positionsIn returns the position that a tally gives each voter.
+func positionsIn(ballot *terms.Ballot, t *terms.Tally) []terms.Position {
 	of := map[string]terms.Position{}
 	for position, ids := range [...][]string{terms.Consent: t.Consent, terms.Object: t.Object, terms.Abstain: t.Abstain} {
 		for _, id := range ids {
@@ -315,5 +321,5 @@ func Wins(ballot *terms.Ballot, t *terms.Tally) bool {
 	for _, voter := range ballot.Voters() {
 		all = append(all, cmp.Or(of[voter.ID], terms.Absent))
 	}
-	return ballot.Wins(all)
+	return all
 }

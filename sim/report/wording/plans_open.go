@@ -271,23 +271,25 @@ func (w Words) ShortResult(p *account.Plan) string {
 	}
 }
 
-// TooFew counts the consents of a vote that they do not carry, even if nobody objected. Otherwise it returns "".
+// TooFew counts the consents of a vote that they do not carry, even if nobody objected, and adds [Words.Shortfalls].
+// It can return "".
 // needsAll says that any one party can stop that vote.
 func (w Words) TooFew(p *account.Plan) (sentence string, needsAll bool) {
 	v := p.View
 	if v.Outcome != terms.Rejected && v.Outcome != terms.Lapsed {
 		return "", false
 	}
-	ballot := w.Book.Ballot(v, v.Stage)
+	ballot, shares := w.Book.Ballot(v, v.Stage), w.Shortfalls(v)
 	if ballot == nil || Wins(ballot, &terms.Tally{Consent: v.Tally.Consent, Abstain: v.Tally.Abstain}) {
-		return "", false
+		return shares, false
 	}
 	yes, asked := len(v.Tally.Consent), len(ballot.Voters())
 	silence := terse.Only(slices.ContainsFunc(p.Present().Answers, account.Answer.BySilence), " (counting silence)")
 	count := fmt.Sprintf("The plan got %d of %d possible consents%s", yes, asked, silence)
 	needed, _ := ConsentsNeeded(ballot)
+	shares = terse.Only(shares != "", " "+shares)
 	if needed == 0 {
-		return count + ", which did not meet the rule.", false
+		return count + ", which did not meet the rule." + shares, false
 	}
-	return fmt.Sprintf("%s; it needed %d.", count, needed), needed == asked
+	return fmt.Sprintf("%s; it needed %d.%s", count, needed, shares), needed == asked
 }
