@@ -3,6 +3,7 @@ package model
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -46,6 +47,28 @@ func (s *Scenario) WriteTimeAs(n Notation, since terms.Duration) string {
 		return day
 	}
 	return day + " " + strings.TrimSuffix(local.Format(time.TimeOnly), ":00")
+}
+
+// DefaultHorizon is how long a run lasts if its file names no later time.
+const DefaultHorizon = 30 * terms.Day
+
+// AutoHorizon returns the Horizon that "horizon: auto" gives a scenario without faults.
+func (s *Scenario) AutoHorizon() terms.Duration {
+	horizon := max(DefaultHorizon, s.LeastHorizon)
+	for i := range s.Script {
+		if at := s.Script[i].At; at != nil {
+			horizon = max(horizon, at.Max)
+		}
+	}
+	for _, e := range slices.Concat(s.Expect, (&Expectation{All: s.Expect}).Leaves()) {
+		if e.At != nil {
+			horizon = max(horizon, e.At.Max)
+		}
+		if e.Within != nil {
+			horizon = max(horizon, *e.Within)
+		}
+	}
+	return horizon
 }
 
 // Longest returns how long a run can last: its Horizon or, if it runs on, ten years.

@@ -96,7 +96,7 @@ func suiteOf(run *Run) junit.Testsuite {
 		suite.SystemOut = &junit.Output{Data: causeLines(technical)}
 	}
 	for _, p := range d.plans {
-		suite.AddProperty(p.Title, text.OneLine(p.State))
+		suite.AddProperty(d.titleOf(&p), text.OneLine(p.State))
 	}
 	unknown := "unknown because the run ended without a quorum"
 	if run.NoMachines || r.CannotCommit {

@@ -57,7 +57,7 @@ func TestAFailedLimitSaysWhatWasMeasured(t *testing.T) {
 	for script, want := range map[string]string{
 		"[{at: day 2, crash: c}]":               "there was no failover to measure",
 		"[{at: day 2, crash: [a, b]}]":          "a failover that began on day 2 00:00 has not ended",
-		"[{at: day 2, crash: [a, b], for: 3d}]": "a failover that began on day 2 00:00 lasted until day 5",
+		"[{at: day 2, crash: [a, b], for: 3d}]": "a failover that began on day 2 00:00 waited for a working quorum until day 5",
 		"[{at: day 2, say: Hello, by: c}]":      "a commit (C's statement) that began on day 2 00:00 took 0.0",
 
 		"[{at: day 2, crash: [a, b]}, {at: day 2, restart: everything}]": "a failover that began on day 2 00:00 waited for a repair",

@@ -289,7 +289,8 @@ func leastHorizon(v syntax.Value) (least syntax.Value, found bool) {
 // readLeastHorizon lengthens the run as a step at that time would. It follows the policies, which keep their pace.
 func (p *Parser) readLeastHorizon(f syntax.Value) {
 	if least, found := leastHorizon(f.At("horizon")); found {
-		p.lastUntil(p.horizon(least))
+		p.Scenario.LeastHorizon = p.horizon(least)
+		p.lastUntil(p.Scenario.LeastHorizon)
 	}
 }
 

@@ -79,6 +79,25 @@ func TestNoMachinesKeepsFaultsOutOfTheLists(t *testing.T) {
 	}
 }
 
+func TestTheHeadingFitsEveryListedChange(t *testing.T) {
+	const file = `format: 2
+capitals: [a, b, c]
+procedure: {rule: unanimous, window: 5d}
+plans: {truce: {terms: {zone: wide}}, aid: {terms: {trucks: many}, requires: truce}}
+script: [{at: day 1, propose: truce, by: [a, b, c]}, {at: day 2, propose: aid, by: [a, b, c]}]
+`
+	got := printed(t, file, explain(t, testPlayer{t: t}, file, why.Options{Plan: "aid"}))
+	wantInOrder(t, got, "The plan would have failed or stayed out of force if:", "→ adopted")
+}
+
+func TestTheRoundOfARepeatedPlanIsNamed(t *testing.T) {
+	const file = `format: 2
+capitals: [a, b]
+script: [{at: day 1, propose: aid, title: Convoy, by: a, repeat: 2, every: 1d}]
+`
+	wantInOrder(t, printed(t, file, explain(t, testPlayer{t: t}, file, why.Options{Plan: "aid-2"})), "“Convoy” (aid-2): LAPSED")
+}
+
 func TestAFailedShareShowsItsArithmetic(t *testing.T) {
 	const file = `format: 2
 capitals: {a: {weights: {population: 64}}, b: {weights: {population: 36}}}

@@ -101,7 +101,7 @@ func (f *changeFinder) readRounds() {
 		}
 	}
 	state, latest := terms.New(terms.Options{NoHashes: true}), map[string]*round{} // latest: the last round of each plan
-	follower := wording.WordsIn(f.base.Scenario)
+	follower := wording.WordsIn(f.base.Scenario).NamingRounds()
 	book := follower.Book
 	book.Know(account.RunOf(f.base.Scenario, f.base))
 	for i := range f.base.Record {

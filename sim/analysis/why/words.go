@@ -17,7 +17,7 @@ type words struct {
 	usesSeconds bool // see [model.Scenario.UsesSeconds]
 }
 
-func wordsIn(s *model.Scenario) words { return words{wording.WordsIn(s), s.UsesSeconds} }
+func wordsIn(s *model.Scenario) words { return words{wording.WordsIn(s).NamingRounds(), s.UsesSeconds} }
 
 // day writes "day 6". In a scenario that uses seconds, the day alone says too little, so it adds the time.
 func (w words) day(at terms.Instant) string {

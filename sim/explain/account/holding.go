@@ -62,13 +62,31 @@ func (m *machines) failuresDuring(capital string, from, last terms.Instant) []*F
 	key.last, _ = slices.BinarySearch(changes, last+1)
 	found, has := m.held[key]
 	if !has {
-		found = m.holders(capital, append([]terms.Instant{from}, changes[key.first:key.last]...))
+		moments := m.withoutStillStuck(capital, append([]terms.Instant{from}, changes[key.first:key.last]...))
+		if found = m.holders(capital, moments); found == nil {
+			found = m.failuresBehind(capital, moments[len(moments)-1])
+		}
 		m.held[key] = found
 	}
-	if found == nil {
-		return m.failuresBehind(capital, last)
-	}
 	return found
+}
+
+// withoutStillStuck leaves out the moments of a wait at which slow or lossy links last that have already held the
+// move back by themselves. Whatever else fails in that time does nothing to it.
+func (m *machines) withoutStillStuck(capital string, moments []terms.Instant) (kept []terms.Instant) {
+	r := m.run
+	var stuck []*Failure
+	for _, at := range moments {
+		hasEnded := func(f *Failure) bool { return !f.lastsAt(at) }
+		if len(stuck) > 0 && !slices.ContainsFunc(stuck, hasEnded) {
+			continue
+		}
+		kept, stuck = append(kept, at), nil
+		if standing := r.standing(at); !r.stops(capital, standing, at) && !r.hasQuorum(capital, standing, at, impairing) {
+			stuck = m.failuresBehind(capital, at)
+		}
+	}
+	return kept
 }
 
 // holders returns each failure without which a capital would have reached a quorum at one of some moments.

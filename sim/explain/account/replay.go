@@ -64,6 +64,16 @@ func (r *Run) Faultless() *sim.Report {
 	return faultless
 }
 
+// FaultlessIfShorter returns the run of the file with its faults deleted, if they have prolonged it. Otherwise it
+// returns nil: [Run.Faultless] lasts as long as the run itself.
+func (r *Run) FaultlessIfShorter() *sim.Report {
+	if r.Faultless() == nil {
+		return nil
+	}
+	shorter, _ := replay.FaultlessIfShorter(context.Background(), cmp.Or(r.report.Scenario, r.scenario), r.report)
+	return shorter
+}
+
 func (r *Run) playFaultless(ctx context.Context, raft replay.Raft) (*sim.Report, error) {
 	if !r.faulted || r.report.On == "" || !replay.HasFaults(r.scenario) || len(sim.Programs(r.scenario)) > 0 {
 		return nil, nil

@@ -194,7 +194,26 @@ func Lasting(s *model.Scenario, other *sim.Report) *model.Scenario {
 // Faultless plays a run again without any fault, and for at least as long. In the model, the policies keep their
 // random delays, which could otherwise change the outcome. If Raft decided a race in the run, it plays this one too.
 func Faultless(ctx context.Context, s *model.Scenario, base *sim.Report) (*sim.Report, error) {
-	s = Lasting(s, base)
+	return withoutFaults(ctx, Lasting(s, base), base)
+}
+
+// FaultlessIfShorter is like [Faultless], but the run ends when it would if the file had no faults.
+// It returns nil if they cannot have moved the end.
+func FaultlessIfShorter(ctx context.Context, s *model.Scenario, base *sim.Report) (*sim.Report, error) {
+	if !s.RunsOn {
+		return nil, nil
+	}
+	shorter := *s
+	shorter.Script = Without(s.Script, isFault)
+	shorter.Horizon = min(s.Horizon, shorter.AutoHorizon())
+	if shorter.Horizon == Lasting(s, base).Horizon {
+		return nil, nil
+	}
+	return withoutFaults(ctx, &shorter, base)
+}
+
+// withoutFaults can change s.
+func withoutFaults(ctx context.Context, s *model.Scenario, base *sim.Report) (*sim.Report, error) {
 	if base.On != string(sim.Direct) && slices.ContainsFunc(s.Script, races) {
 		s.Seed = base.Seed
 		s.Script = Without(s.Script, isFault)

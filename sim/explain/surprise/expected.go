@@ -29,9 +29,20 @@ func (f *finder) expectsOutcome(plan string, outcome terms.Outcome) bool {
 func (f *finder) expectsNoEffect(m *terms.Move) bool {
 	return slices.ContainsFunc(f.expected, func(e model.Expectation) bool {
 		isNever := e.Recorded == m.Verb && e.Not && e.At == nil && e.Within == nil
-		isNever = isNever && e.Times <= 1 && (len(e.Nodes) == 0 || len(e.Nodes) == len(f.scenario.Parties))
+		isNever = isNever && (len(e.Nodes) == 0 || len(e.Nodes) == len(f.scenario.Parties))
+		isNever = isNever && (e.Times <= 1 || len(e.By) == 1 && e.Times == CountRecorded(f.report, &e)+1)
 		return (isNever || e.Refused == m.Verb && !e.Not) && isAbout(&e, m)
 	})
+}
+
+// CountRecorded counts the moves of a run that fit an expectation with "recorded".
+func CountRecorded(r *sim.Report, e *model.Expectation) (n int) {
+	for i := range r.Record {
+		if x := &r.Record[i]; !x.Result.Refused && x.Move.Verb == e.Recorded && isAbout(e, &x.Move) {
+			n++
+		}
+	}
+	return n
 }
 
 func (f *finder) expectsRecord(m *terms.Move) bool {

@@ -18,6 +18,7 @@ import (
 
 // Finding writes what the i-th expectation of a run expected, and what the run found.
 func (w Words) Finding(r *sim.Report, i int) (expected, found string) {
+	w = w.NamingRounds()
 	f := &r.Findings[i]
 	if w.Scenario == nil || i >= len(w.Scenario.Expect) {
 		return text.OneLine(f.Text), text.OneLine(f.Found)

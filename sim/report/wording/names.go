@@ -101,9 +101,13 @@ func (w Words) ListedPlan(id string) string {
 	if w.Title(id) == id {
 		return id
 	}
-	isNamesake := func(p model.Plan) bool { return p.ID != id && p.Draft.Title == w.Plans[id].Title }
-	needsID := w.Scenario != nil && !w.isForParty() && slices.ContainsFunc(w.Scenario.Plans, isNamesake)
-	return w.Plan(id) + terse.Only(needsID, " ("+id+")")
+	return w.NamingRounds().Plan(id)
+}
+
+// NamingRounds returns Words that add the id to a title that several plans have, as the rounds of a repeated plan do.
+func (w Words) NamingRounds() Words {
+	w.namesRounds = true
+	return w
 }
 
 // IsNameOf reports whether an id is derived from a title, as minsk-ii is from Minsk II.
@@ -194,14 +198,19 @@ func (w Words) Handle(plan string) string {
 	return plan
 }
 
-// namesake tells a party's plans with one title apart: " (2)".
+// namesake tells plans with one title apart: " (2)" for a party, and " (aid-2)" after [Words.NamingRounds].
 func (w Words) namesake(plan string) string {
-	if !w.isForParty() || w.Scenario == nil {
+	title := w.Plans[plan].Title
+	if w.Scenario == nil || title == "" {
 		return ""
+	}
+	if !w.isForParty() {
+		isNamesake := func(p model.Plan) bool { return p.ID != plan && p.Draft.Title == title }
+		return terse.Only(w.namesRounds && slices.ContainsFunc(w.Scenario.Plans, isNamesake), " ("+plan+")")
 	}
 	var alike []string
 	for i := range w.Scenario.Plans {
-		if p := &w.Scenario.Plans[i]; p.Draft.Title != "" && p.Draft.Title == w.Plans[plan].Title {
+		if p := &w.Scenario.Plans[i]; p.Draft.Title == title {
 			alike = append(alike, p.ID)
 		}
 	}
