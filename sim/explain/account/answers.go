@@ -145,7 +145,7 @@ func (b *Book) addTried(a *Answer, plan string, s *stage) {
 	}
 	isLaterStage := s != nil && s.previous != nil
 	a.Early = isLaterStage && a.Refused != nil && a.Refused.Move.Time < s.opened
-	a.Withheld = b.withheldAnswer(a.Capital, plan)
+	a.Withheld = cmp.Or(b.withheldAnswer(a.Capital, plan), b.machines.heldPast(a.Capital, plan, s))
 	a.Undone, a.PastNo = t.undone, t.no
 }
 

@@ -27,6 +27,9 @@ func (r *Run) takeFate(m *sim.Played, after uint64) {
 	f := &m.Fate
 	r.hasEarlyMoves = r.hasEarlyMoves || m.Early
 	isStillEarly := m.Code == terms.RefusedUnknown // what it answers is not there yet, so its own delay did no harm
+	if m.IsAnswer() && f.Awaited != nil && f.Due < f.Made && !f.HasEnded() {
+		r.released = append(r.released, m)
+	}
 	switch {
 	case f.IsWithheld():
 		if m.IsAnswer() {
@@ -147,6 +150,19 @@ func (b *Book) withheldAnswer(capital, plan string) *sim.Played {
 		isOfEarlierProposal := m.Fate.HasEnded() && m.Fate.Ended < b.votes[plan].proposed
 		if m.Capital == capital && m.Plan == plan && m.Fate.Due <= b.now && !isOfEarlierProposal {
 			return m
+		}
+	}
+	return nil
+}
+
+// heldPast returns an answer of a capital that was due in a stage, but that the script held until it had closed. It can return nil.
+func (m *machines) heldPast(capital, plan string, s *stage) *sim.Played {
+	if m.run == nil || s == nil {
+		return nil
+	}
+	for _, x := range m.run.released {
+		if x.Capital == capital && x.Plan == plan && x.Fate.Due < s.closed && s.closed < x.Fate.Made {
+			return x
 		}
 	}
 	return nil

@@ -73,6 +73,7 @@ type Run struct {
 	heldBy   map[string][]*heldMove // the same, by capital
 	dropped  []*sim.Played
 	withheld []*sim.Played // answers: see [sim.Fate.IsWithheld]
+	released []*sim.Played // answers that the script held for a time, and that were lost afterwards
 
 	hasEarlyMoves bool // see [sim.Played.Early]
 
