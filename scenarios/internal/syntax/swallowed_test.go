@@ -11,7 +11,7 @@ import (
 func TestAValueThatLosesItsEnd(t *testing.T) {
 	for term, want := range map[string]int{"annex: 1.10": 1, "annex: 10": 0, "annex: 1.1": 0,
 		"gate: Gate #4": 1, "- Open gate #4": 1, "gate: Gate # the 4th": 0, `gate: "Gate #4"`: 0} {
-		s := testutil.ParseAfterHints(t, testutil.FileWithPlans()+"  p:\n    terms:\n      "+term+"\nscript: [{at: 0h, propose: p, by: isle}]")
+		s := testutil.ParseAfterHints(t, testutil.FileWithPlans()+"  p:\n    terms:\n      "+term+"\nscript: [{at: 0h, propose: p, by: isle}]\n"+testutil.Format1)
 		if len(s.Warnings) != want {
 			t.Errorf("%s: got %v", term, s.Warnings)
 		}

@@ -27,7 +27,8 @@ func amendedTalks(seed int64) string {
 	r := rand.New(rand.NewPCG(uint64(seed), 1))
 	ids := []string{"ash", "birch", "cedar", "elm"}[:3+r.IntN(2)]
 	oneOf := func(all ...string) string { return all[r.IntN(len(all))] }
-	text := fmt.Sprintf(`horizon: 7d
+	text := fmt.Sprintf(`format: 2
+horizon: 7d
 capitals: [%s]
 machines: {settle_within: 3s%s}
 procedure: {rule: %s, window: %s}

@@ -58,7 +58,7 @@ func randomTalks(r *rand.Rand) string {
 	limit := func() string {
 		return one("{a: x}", "{a: [y, z]}", "{b: true}", `{c: "< 10"}`, `{c: ">= 15"}`, "{a: x, b: false}")
 	}
-	src := "scenario: random\ncapitals:\n"
+	src := "format: 2\nscenario: random\ncapitals:\n"
 	for _, id := range []string{"p", "q", "r"} {
 		scores := fmt.Sprintf("scores: {a: {x: %d, y: %d}, b: {true: %d}}, walk_away: 3, ", r.IntN(5), r.IntN(5), r.IntN(5))
 		policy := "policy: {replies_in: " + one("1h", "1d", "1h..4d", "6d") + ", "

@@ -91,7 +91,7 @@ var hypothetical = regexp.MustCompile(`(?i)\bwould\b|no known|unknown`)
 
 var (
 	namesFault     = regexp.MustCompile(`(?i)crash|partition`)
-	becauseOfFault = regexp.MustCompile(`s: truce [^;]*(?:,|adopted|terms|bound) because [^;]*(?:crash|partition)`)
+	becauseOfFault = regexp.MustCompile(`s: truce [^;]*(?:,|adopted|terms|text|bound) because [^;]*(?:crash|partition)`)
 )
 
 var namesLostAnswer = regexp.MustCompile(`(veto|objection|consent) (of|to) truce was (not recorded in time|dropped)`)

@@ -28,7 +28,7 @@ func randomTalks(seed uint64) (text, faults string) {
 	r := rand.New(rand.NewPCG(seed, 61))
 	one := func(all ...string) string { return all[r.IntN(len(all))] }
 	voter := func() string { return one("kyiv", "moscow", "paris") }
-	text = "scenario: s\nstart: 2025-03-01\nhorizon: 20d\ncapitals:\n  london: {}\n"
+	text = "format: 2\nscenario: s\nstart: 2025-03-01\nhorizon: 20d\ncapitals:\n  london: {}\n"
 	for _, id := range []string{"kyiv", "moscow", "paris"} {
 		limits := one("", "", "", "red_lines: [{troops: many}], ", "needs: [{troops: none}], ", "otherwise: silence, ", "otherwise: abstain, ")
 		text += fmt.Sprintf("  %s: %s\n", id, one("{}", fmt.Sprintf("{policy: {%sreplies_in: %dh}}", limits, 5+r.IntN(60))))
@@ -162,7 +162,7 @@ func checkJSON(t *testing.T, got *jsonAccount, r, faultless *sim.Report, recorde
 	for id, is := range got.answers() {
 		hasNone := recorded[id] == "none" || recorded[id] == "silent"
 		isLost := slices.ContainsFunc(r.Waits, func(x sim.Wait) bool {
-			return x.Capital == id && !x.Ended && x.Verb == terms.VerbVeto && x.Since <= v.DecidedAt && slices.Contains(slices.Concat(v.Tally.Consent, v.Tally.Absent), id)
+			return x.Capital == id && !x.Ended && x.Verb == terms.VerbVeto && x.Fate.IsKeptOut() && x.Fate.Made <= v.DecidedAt && slices.Contains(slices.Concat(v.Tally.Consent, v.Tally.Absent), id)
 		})
 		if is != recorded[id] && (is != "kept-out" || !hasNone || !hasFaults) || hasNone && isLost && is != "kept-out" {
 			t.Errorf("JSON has %s as %s, and the record as %s; its veto was lost: %t", id, is, recorded[id], isLost)

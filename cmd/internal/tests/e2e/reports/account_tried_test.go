@@ -19,7 +19,7 @@ import (
 
 // fateWords has, for each thing that can become of an answer, the words that tell it.
 var fateWords = map[string]*regexp.Regexp{
-	"lost":    regexp.MustCompile(`(?i)fault|technical|crash|partition|isolat|link|quorum|kept .* from counting|not recorded`),
+	"lost":    regexp.MustCompile(`(?i)fault|technical|crash|partition|isolat|link|quorum|kept .* from counting|not recorded|meant (for|to)`),
 	"refused": regexp.MustCompile(`(?i)refus|not count|\blate\b`),
 	"lifted":  regexp.MustCompile(`(?i)lift`),
 	"stage":   regexp.MustCompile(`(?i)stage`),
