@@ -11,8 +11,10 @@ import (
 )
 
 // RemainingRule returns a rule of a plan without the vetoes of those who are expelled, or were when its vote ended.
+// It keeps those whose no still counts.
 func RemainingRule(p *account.Plan, r *terms.Rule) terms.Rule {
-	return r.WithoutVetoesOf(account.Who(p.Present().Answers, account.Answer.IsExpelled))
+	hasNoSay := func(a account.Answer) bool { return a.IsExpelled() && !a.SaysNo() }
+	return r.WithoutVetoesOf(account.Who(p.Present().Answers, hasNoSay))
 }
 
 // Seating says what new plans need after an admission or an expulsion.

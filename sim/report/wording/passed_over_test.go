@@ -59,6 +59,14 @@ func TestTheReportShowsThatAVetoHolds(t *testing.T) {
 	}
 }
 
+func TestAMoveThatBringsBackAnEarlierVetoClearsNone(t *testing.T) {
+	const steps = vetoZone + narrowZone + "veto: truce, citing: notice, by: rome; amend: truce, set: {zone: 10 km, notice: 1 day}, by: oslo;"
+	out := reporttest.Text(t, playTruce(t, romeHasVeto, steps), reporttest.WideRows)
+	if strings.Count(out, "Rome's veto is cleared") != 1 || !strings.Contains(out, "Rome's veto stands again") {
+		t.Errorf("want only the first amendment to clear the veto:\n%s", out)
+	}
+}
+
 func TestTheResultSaysHowAVetoHolderWasPassedOver(t *testing.T) {
 	const sameZone = "Rome vetoed truce v1, which had the same zone. "
 	without := func(version string) string {
@@ -180,6 +188,46 @@ func TestAnExpelledHolderWasPassedOver(t *testing.T) {
 	for _, want := range []string{"Rome vetoed truce v1", "Rome had a veto, but had been expelled before Oslo closed the vote"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing in\n%s", want, got)
+		}
+	}
+}
+
+func TestNoVoteWaitsForAnExpelledCapitalToReturn(t *testing.T) {
+	const others = "consent: truce, by: [bern, riga];"
+	for steps, want := range map[string]string{
+		others:            "The vote stays open after the expulsion of Rome. The wait ends when the plan is amended or at the deadline.",
+		bernAgrees:        "The wait ends when the plan is amended or at the deadline.",
+		vetoZone + others: "no objection from Rome",
+	} {
+		run := playTruce(t, romeHasVeto, steps)
+		state := terms.New(terms.Options{NoHashes: true})
+		words := wording.WordsForCommands(&run.Scenario.Charter)
+		take := func(m terms.Move) {
+			m.Conference, m.Time = run.Scenario.Charter.Conference, run.Scenario.Start
+			words.Take(&terms.Entry{Move: m, Result: state.Apply(&m)})
+		}
+		take(terms.Move{Verb: terms.VerbCharter, Charter: &run.Scenario.Charter})
+		for _, step := range run.Scenario.Script {
+			for _, id := range step.By {
+				m := *step.Move
+				m.Capital, m.Number = id, state.LastNumber(id)+1
+				if m.Verb == terms.VerbPropose {
+					m.Draft = &run.Scenario.Plans[0].Draft
+				} else {
+					m.Version = 1
+				}
+				take(m)
+			}
+		}
+		for _, id := range []string{"oslo", "bern", "riga"} {
+			take(terms.Move{Verb: terms.VerbExpel, Capital: id, Number: state.LastNumber(id) + 1, Against: "rome"})
+		}
+		v, _ := state.Plan("truce")
+		told := words.Book.Plan(&v)
+		got := strings.Join(wording.TextsOf(words.WaitLines(told, nil)), " ")
+		rule := words.Rule(wording.RemainingRule(told, new(words.Book.Ballot(&v, v.Stage).Rule())))
+		if !state.IsExpelled("rome") || !strings.Contains(got+rule, want) || strings.Contains(got, "to return") {
+			t.Errorf("%s\nwant %q in: %s %s", steps, want, got, rule)
 		}
 	}
 }

@@ -61,6 +61,7 @@ type openVote struct {
 
 	awaited []string // the voters at the talks whose vote does not count yet
 	away    []string // the other voters without a vote
+	heldBy  []string // those of them whose expulsion keeps the vote open
 	missed  []string // the expelled voters without whom this stage or a later one cannot pass
 
 	expelled []string // also those that do not vote on this plan
@@ -86,12 +87,13 @@ func (w Words) openVoteOf(p *account.Plan) *openVote {
 	decides := remainingStages(procedure, v)[0].Decides
 	isAway := func(a account.Answer) bool { return a.Away != "" && slices.Contains(v.Tally.Absent, a.Capital) }
 	away := account.Who(p.Present().Answers, isAway)
+	heldBy := slices.DeleteFunc(slices.Clone(away), func(id string) bool { return !w.Book.AwaitsExpelled(v.ID, id) })
 	next := w.Book.Voting(v.Procedure)
 	again := &terms.PlanView{Procedure: v.Procedure, Voting: next, Stage: v.Stage, Terms: v.Terms}
 	return &openVote{
 		couldStartOver: next != nil && len(w.MissedVoters(again)) == 0,
 		PlanView:       v, callers: procedure.Callers, ballot: ballot, expelled: w.Book.Expelled(),
-		awaited: Without(v.Tally.Absent, away), away: away, missed: w.MissedVoters(v),
+		awaited: Without(v.Tally.Absent, away), away: away, heldBy: heldBy, missed: w.MissedVoters(v),
 		waitsForAll: decides.WaitsForAll(),
 		failsLate:   decides == terms.FailsAtDeadline && v.Closes != 0,
 		hasEnough:   Wins(ballot, &v.Tally),
@@ -177,7 +179,11 @@ func (w Words) waitsFor(o *openVote) string {
 	case o.isBlocked:
 		return blocked + terse.Only(o.waitsForAll && len(o.awaited) > 0, " The vote is also waiting for "+who+".")
 	case len(o.awaited) == 0:
-		return waiting + w.ListAmid(o.away) + " to return to the talks."
+		left := Without(o.away, o.expelled)
+		if len(left) > 0 && (!o.hasEnough || len(o.heldBy) == 0) {
+			return waiting + w.ListAmid(left) + " to return to the talks."
+		}
+		return "The vote stays open after the expulsion of " + w.ListAmid(Without(o.away, left)) + "."
 	case o.waitsForAll:
 		return waiting + who + "." + o.whyAll() + w.unmetConditions(o)
 	case o.hasEnough, len(o.awaited) == 1, needsEach(o.ballot):
@@ -211,6 +217,8 @@ func (o *openVote) byVotes() string {
 		all = "each voter has a vote that counts"
 	}
 	switch {
+	case o.waitsForAll && len(o.heldBy) > 0: // no vote can end it
+		return "when the plan is amended"
 	case !o.waitsForAll, len(o.Tally.Absent) == 0:
 		return passes
 	case o.failsLate:
@@ -222,7 +230,7 @@ func (o *openVote) byVotes() string {
 // refusesCall reports whether a call would pass the vote although a capital with a veto has not voted.
 func (w Words) refusesCall(o *openVote) bool {
 	protectsHolders := w.Charter.Rules().HoldsVetoes() && len(o.callers) == 0
-	return protectsHolders && o.hasEnough && len(veto.Holders(w.Book.Ballot, o.PlanView, o.Tally.Absent)) > 0
+	return protectsHolders && o.hasEnough && len(veto.Holders(w.Book.Ballot, o.PlanView, slices.Concat(o.awaited, o.heldBy))) > 0
 }
 
 // byCall says how a capital closes a vote now, and warns if the plan then fails.
