@@ -35,6 +35,8 @@ type Plan struct {
 
 	ChangedBy  string // names the faults that changed the outcome; "" if none did
 	IsDoubtful bool   // a fault may have changed the outcome
+
+	PassedOver string // names the veto holders without whom it was adopted; set by an output that does not tell of each plan
 }
 
 // PlanOf takes the facts of an overview from the account of a plan.
@@ -55,7 +57,7 @@ func Sentences(plans []Plan) []string {
 	if len(plans) < 2 {
 		return nil
 	}
-	return slices.Concat([]string{countInForce(plans)}, otherEndings(plans), faults(plans))
+	return slices.Concat([]string{countInForce(plans)}, otherEndings(plans), passedOver(plans), faults(plans))
 }
 
 func countInForce(plans []Plan) string {
@@ -99,6 +101,14 @@ func otherEndings(plans []Plan) (sentences []string) {
 			list = g.names[0] + " and " + text.Count(len(g.names)-1, "more plan")
 		}
 		sentences = append(sentences, text.UpperFirst(g.label)+": "+list+".")
+	}
+	return sentences
+}
+
+// passedOver names the plans that were adopted without a veto holder.
+func passedOver(plans []Plan) (sentences []string) {
+	for _, g := range groupsOf(plans, func(p Plan) string { return p.PassedOver }) {
+		sentences = append(sentences, "Adopted without "+g.label+", who had a veto: "+List(g.names)+".")
 	}
 	return sentences
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // This file says that a plan has passed without a veto holder, and how a move has weakened or avoided a veto.
@@ -26,6 +27,12 @@ func (w Words) passedOverLines(p *account.Plan) []string {
 		return w.MissingVote(p.View, x, who) + w.failedAttempt(x, who) + w.LaterConsent(x, who)
 	})
 	return terse.Each(append(w.PastVetoes(p.View, p.PassedOver), missing...), func(clause string) string { return clause + "." })
+}
+
+// PassedOverNames lists the veto holders without whom a plan was adopted, or returns "".
+func (w Words) PassedOverNames(p *account.Plan) string {
+	holders := slices.Compact(slices.Sorted(slices.Values(terse.Each(p.PassedOver, HolderOf))))
+	return text.Join(w.Names(holders), "and")
 }
 
 func HolderOf(x account.PassedOver) string { return x.Answer.Capital }

@@ -39,12 +39,20 @@ func (s *standings) addOverview(states []filmPlan) {
 	}
 }
 
+// noteStanding adds a plan to the overview. The page shows one plan at a time, so only the overview can tell
+// that another was adopted without a veto holder.
+func (p *politics) noteStanding(told *account.Plan) {
+	plan := overview.PlanOf(told, p.words)
+	plan.PassedOver = wording.Clean(p.words.PassedOverNames(told))
+	p.standings.set(told.View.ID, plan)
+}
+
 // finalAccounts returns the accounts of all plans at the end of a run, and notes how the plans stand.
 func (p *politics) finalAccounts(r *sim.Report) (all []*account.Plan) {
 	p.standings = standings{places: map[string]int{}} // the report has the plans in the order of their proposals
 	for i := range r.Plans {
 		told := p.book().Plan(&r.Plans[i])
-		p.standings.set(told.View.ID, overview.PlanOf(told, p.words))
+		p.noteStanding(told)
 		all = append(all, told)
 	}
 	return all

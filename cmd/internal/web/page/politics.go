@@ -10,7 +10,6 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/explain/copies"
-	"github.com/parley-sim/parley/sim/explain/overview"
 	"github.com/parley-sim/parley/sim/report/wording"
 )
 
@@ -112,7 +111,7 @@ func (p *politics) changed() (all []filmPlan) {
 			continue
 		}
 		p.told[v.ID] = told
-		p.standings.set(v.ID, overview.PlanOf(told, p.words))
+		p.noteStanding(told)
 		shown := v
 		if a := v.Agreement; a != nil && len(a.Steps) >= mostSteps { // the table would be written and not shown
 			shown.Agreement = new(*a)
@@ -184,7 +183,7 @@ func (p *politics) plan(v *terms.PlanView, ending wording.PlanEnding) filmPlan {
 	}
 	if v.Version > 0 && v.Outcome == terms.Open {
 		if ballot := p.book().Ballot(v, v.Stage); ballot != nil {
-			rule := p.words.Rule(ballot.Rule().WithoutVetoesOf(p.book().Expelled()))
+			rule := p.words.Rule(wording.RemainingRule(told, new(ballot.Rule())))
 			f.Lines = append(f.Lines, wording.Line{Text: "The plan passes if " + wording.Clean(rule) + "."})
 		}
 	}

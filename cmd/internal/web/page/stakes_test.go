@@ -150,3 +150,28 @@ script:
 		t.Errorf("got %q and %q, want only %q", last.PassedOver, last.EndedVetoes, want)
 	}
 }
+
+func TestTheOverviewNamesAVetoHolderThatACallPassedOver(t *testing.T) {
+	plans := filmOf(play(t, "talks.yaml", []byte(`format: 2
+capitals: [oslo, rome, bern]
+procedure: {rule: majority, veto: [rome], window: 5d, callers: [oslo]}
+script:
+  - {propose: truce, terms: {zone: 10 km}, by: oslo}
+  - {consent: truce, by: bern}
+  - {call: truce, by: oslo}
+  - {propose: pause, terms: {zone: 5 km}, by: oslo}
+  - {withdraw: pause, by: oslo}
+`))).Plans
+	last := ""
+	for _, plan := range plans {
+		if plan.Overview != "" {
+			last = plan.Overview
+		}
+	}
+	if !strings.Contains(last, "Adopted without Rome, who had a veto: truce.") {
+		t.Errorf("the overview omits Rome: %s", last)
+	}
+	if pause := plans[len(plans)-1]; strings.Count(pause.Why+pause.Reason, "withdrew") != 1 {
+		t.Errorf("want the withdrawal once: %q, %q", pause.Why, pause.Reason)
+	}
+}

@@ -49,7 +49,9 @@ func (c *Conference) Recorded(v *terms.PlanView) Moment {
 	m.Harmless = text.OneLine(c.harmless(p))
 	var reason []string
 	for _, l := range append(c.lead(p), c.faultLead(p)...) {
-		reason = append(reason, l.Text)
+		if l.Text != clause { // the headline has it
+			reason = append(reason, l.Text)
+		}
 		if l.Kind != 0 {
 			m.Tells = append(m.Tells, l.Kind)
 		}
