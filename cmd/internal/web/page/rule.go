@@ -74,14 +74,16 @@ func (p *politics) vetoesOf(told *account.Plan) (ended, standing string) {
 	for _, c := range p.stakes.vetoers(v.ID) {
 		id := p.conference.State.Charter().Capitals[c].ID
 		isRecalled := func(x account.PassedOver) bool { return x.Answer.Capital == id && x.Vetoed != nil }
-		if slices.ContainsFunc(v.Vetoes, func(veto terms.VetoView) bool { return veto.Capital == id }) {
+		stands := slices.ContainsFunc(v.Vetoes, func(veto terms.VetoView) bool { return veto.Capital == id })
+		x := p.book().VetoOfAdoptedText(told, id) // it can stand again in a stage that does not ask its capital
+		if stands && x == nil {
 			present = append(present, id)
 			continue
 		}
 		if slices.ContainsFunc(told.PassedOver, isRecalled) {
 			continue
 		}
-		if x := p.book().VetoOfAdoptedText(told, id); x != nil { // "no longer stands" would suggest that the dispute is settled
+		if x != nil { // "no longer stands" would suggest that the dispute is settled
 			overridden = append(overridden, fmt.Sprintf("%s vetoed v%d, which had the same %s.",
 				p.words.Name(id), x.Version, p.words.Terms(x.Unchanged)))
 		} else {
