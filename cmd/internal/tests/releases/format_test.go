@@ -26,6 +26,9 @@ func withFormatLines(t *testing.T, release, present version) version {
 		}
 		written, err := os.ReadFile(file)
 		check(t, err)
+		if filepath.Base(file) == "one-month-truce.yaml" {
+			written = withDecides(written)
+		}
 		earlier := edit.WithEarlierFormat(written)
 		if !bytes.Equal(earlier, written) {
 			checkWithoutFormat(u, filepath.Base(file), written)
@@ -33,6 +36,13 @@ func withFormatLines(t *testing.T, release, present version) version {
 		return os.WriteFile(file, earlier, 0o600)
 	}))
 	return release
+}
+
+// withDecides takes the upgrade guide's step for the one stage of the releases' files that can pass before a capital
+// under "no_objection_from" has voted. Without it the file is refused, and with it the result must be the old one.
+func withDecides(written []byte) []byte {
+	const stage = "rule: accepted, window: 20d"
+	return bytes.Replace(written, []byte(stage+"}"), []byte(stage+", decides: when-won}"), 1)
 }
 
 // checkWithoutFormat checks that a file without the line ends as in format 2 and as it did, or is refused with the cure.
