@@ -38,3 +38,9 @@ func exerciseOf(file string) *exercises.Lesson {
 	}
 	return nil
 }
+
+// isGraded reports whether a file is the one that an exercise grades. Grading reads it as stored text, so a run must, too.
+func isGraded(file string) bool {
+	l := exerciseOf(file)
+	return l != nil && l.Edit == filepath.Base(file)
+}

@@ -67,8 +67,10 @@ func Read(e *console.Env, name string) (*Source, error) {
 		saved, _ := textfile.Decode(text) // Parse has decoded it, too
 		text = []byte(saved.Text)
 	}
-	if _, isInFile := errors.AsType[*model.Errors](err); isInFile && exerciseOf(file) != nil {
+	_, hasMistakes := errors.AsType[*model.Errors](err)
+	if isGraded(file) || hasMistakes && exerciseOf(file) != nil {
 		if saved, err := Stored(file, text); err == nil {
+			fitWarningsToExercise(saved.Scenario)
 			return saved, nil
 		}
 	}
