@@ -1,9 +1,17 @@
 package movecmd
 
 import (
+	"encoding/json"
+	"errors"
+	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
+	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
@@ -58,6 +66,27 @@ func TestOldRulesAreKeptFromPassingOverAVeto(t *testing.T) {
 		}
 		if got := strings.Join(r.passedByExpulsion("d"), " "); got != c.passed {
 			t.Errorf("%s: an expulsion passes %q, want %q", name, got, c.passed)
+		}
+	}
+}
+
+func TestNobodyIsExpelledIfTheRecordCannotBeRead(t *testing.T) {
+	for _, unreadable := range []string{"/state", "/record"} {
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if strings.HasSuffix(r.URL.Path, unreadable) {
+				_, _ = w.Write([]byte("{"))
+				return
+			}
+			var state api.State
+			state.Plans = []terms.PlanView{{ID: "p", Outcome: terms.Open}}
+			_ = json.NewEncoder(w).Encode(state)
+		}))
+		defer server.Close()
+		s := &connect.Session{Config: &host.Config{}, Reader: api.NewClient(server.Client(), server.URL)}
+		err := checkExpulsion(t.Context(), s, "d")
+		failure, ok := errors.AsType[*console.Failure](err)
+		if !ok || failure.Status != sim.StatusUnknown || !strings.HasPrefix(failure.Text, "nothing was sent: cannot read the record") {
+			t.Errorf("without %s: got %v", unreadable, err)
 		}
 	}
 }
