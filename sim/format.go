@@ -46,6 +46,15 @@ func CheckFormat(ctx context.Context, s *model.Scenario, onNodes func(*model.Sce
 	return nil
 }
 
+// CheckLength refuses a file with programs and without a "format" line, if its run has gone on past the end of
+// old, its reading as format 1. [CheckFormat] cannot tell, since it does not start programs.
+func CheckLength(old *model.Scenario, r *Report) error {
+	if len(Programs(old)) == 0 || r.Horizon() <= old.Longest() {
+		return nil
+	}
+	return old.FormatError(fmt.Sprintf("its run ended after %s in Parley 0.20, and now lasts %s", old.Longest(), r.Horizon()))
+}
+
 // playChecked is [Play] for a scenario with two readings. If it is played as written, the check shares that run.
 func playChecked(ctx context.Context, s *model.Scenario, o Options) (*Report, error) {
 	own := *s
@@ -67,7 +76,13 @@ func playChecked(ctx context.Context, s *model.Scenario, o Options) (*Report, er
 	if report != nil {
 		return report, nil
 	}
-	return Play(ctx, &own, o)
+	if report, err = Play(ctx, &own, o); err != nil {
+		return report, err
+	}
+	if err := CheckLength(s.Format1, report); err != nil {
+		return nil, err
+	}
+	return report, nil
 }
 
 // parsedDifference names a default that matters in a file, or returns "".
