@@ -10,6 +10,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
 	"github.com/parley-sim/parley/cmd/internal/cli/worker"
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/cmd/internal/cluster/keep"
@@ -126,7 +127,7 @@ func keepTyped(e *console.Env, c *cli.Context, from *typedSource) error {
 	if err != nil {
 		return err
 	}
-	if err := console.WriteNew(name, file); err != nil {
+	if err := console.WriteNew(name, inputs.Runnable(e, file)); err != nil {
 		return err
 	}
 	out := keepResult{File: name, Moves: typed.Moves, Faults: typed.Faults, Lacks: lacksOf(from, typed, played)}

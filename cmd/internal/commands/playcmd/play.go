@@ -136,10 +136,11 @@ func (p *player) Save(s *play.Script) error {
 		return console.Usagef("%s was modified outside this session and would be overwritten\n"+
 			"Rename it, and type the step again.", s.Keep)
 	}
-	if err := textfile.Replace(s.Keep, []byte(s.Kept), 0o666, nil); err != nil {
+	kept := inputs.Runnable(p.Env, s.Kept)
+	if err := textfile.Replace(s.Keep, []byte(kept), 0o666, nil); err != nil {
 		return console.Usagef("cannot write %s: %v", s.Keep, err)
 	}
-	p.saved = s.Kept
+	p.saved = kept
 	return nil
 }
 

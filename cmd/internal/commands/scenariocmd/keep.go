@@ -48,7 +48,8 @@ func keepRun(ctx context.Context, e *console.Env, name string, s *inputs.Source,
 		}
 	}
 	text, differs := scriptToKeep(ctx, e, name, s, r)
-	return errors.Join(e.WriteBytes(name, []byte(cmp.Or(text, first))), differs)
+	text = inputs.Runnable(e, cmp.Or(text, first))
+	return errors.Join(e.WriteBytes(name, []byte(text)), differs)
 }
 
 // scriptToKeep returns the scenario that scripts no more moves than the same record needs, or "" if there is none.
