@@ -51,7 +51,7 @@ func downThroughout(id string) faultfile.Fault {
 	return faultfile.Fault{Kind: model.FaultCrash, Capitals: []string{id}, Stays: true}
 }
 
-// canDoWithout reports whether a run in which a capital is down has the same outcomes. That capital cannot join an
+// canDoWithout reports whether a run in which a capital is down is known to have the same outcomes. That capital cannot join an
 // agreement while it is down. Without a fixed horizon, it could do so after any restart, so that is no change.
 func (t *tester) canDoWithout(id string, r *sim.Report) bool {
 	endsOtherwise := func(v terms.PlanView) bool { return outcomeOf(&v).Vote != outcomeOf(planIn(t.base, v.ID)).Vote }
@@ -62,7 +62,8 @@ func (t *tester) canDoWithout(id string, r *sim.Report) bool {
 		ties := account.OtherTies(planIn(r, c.ID), planIn(t.base, c.ID))
 		return len(ties) != 1 || ties[0].Capital != id || ties[0].With != account.NeverBound
 	}
-	return !slices.ContainsFunc(t.changesIn(r), matters) && !slices.ContainsFunc(r.Plans, endsOtherwise)
+	isSame := !slices.ContainsFunc(t.changesIn(r), matters) && !slices.ContainsFunc(r.Plans, endsOtherwise)
+	return isSame && doubtIn(r, nil) == nil
 }
 
 // noteThroughout notes what the result must add about a run in which the target is down.

@@ -7,7 +7,6 @@ import (
 
 	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/sim/report/chart"
-	"github.com/parley-sim/parley/sim/text"
 )
 
 // notes are the labelled lines below the tables of an answer.
@@ -62,7 +61,7 @@ func (a *answer) notes() (n notes) {
 	if a.hasUndrawnCases() && a.runs.Shard == "" {
 		n.add("Note", chart.Unsure, "Some cases were not drawn, and are not counted. To try more, increase --runs.")
 	}
-	return slices.Concat(n, a.endNotes(), a.seedNotes(), a.expectationNotes())
+	return slices.Concat(n, a.seedNotes(), a.expectationNotes())
 }
 
 // randomFaultNotes says how long random faults last, since a plan that survives them may not survive a longer one.
@@ -103,12 +102,9 @@ func (a *answer) hasUndrawnCases() bool {
 }
 
 func (a *answer) seedNotes() (n notes) {
-	warning := a.runs.SeedWarning()
 	switch {
-	case warning != "" && a.isPage: // a terminal gets the warning on standard error
-		n.add("Seed", chart.Unsure, "%s", text.UpperFirst(warning))
 	case !a.seedVaries():
-		n.add("Seed", chart.Plain, "%d in every run; to vary elections and random times, add --vary seed", a.Base.Seed)
+		n.add("Seed", chart.Plain, "%d in every run; to vary it, add --vary seed", a.Base.Seed)
 		if a.Seed != 1 && a.Seed != a.Base.Seed {
 			n.add("", chart.Plain, "--seed %d only chooses the inputs of the runs.", a.Seed)
 		}
@@ -136,6 +132,9 @@ func (a *answer) expectationNotes() (n notes) {
 			lines = append(lines, p.Text)
 		}
 		n.add("Expect", chart.Bad, "%s %s", lines[0], strings.Join(lines[1:], "\n"))
+	}
+	for _, e := range a.counted.FailedExpectations {
+		n.add("", chart.Bad, "Line %d failed in %s: %s", e.Line, a.amount(e.Runs), e.Text)
 	}
 	return n
 }

@@ -142,11 +142,17 @@ func (a *answer) notesOf(p *PlanSummary) (all []planNote) {
 			return fmt.Sprintf("changed the outcome%s in %s: %s%s", s.of, s.runs, change, a.exampleAdvice(idsOfPlans(s.plans), c.key()))
 		})
 	}
+	if p.MaybeFault > 0 {
+		advice := a.voteAdvice(p)
+		add(noteKind{"doubtful", advice}, "Faults", chart.Unsure, p.MaybeFault, func(s subject) string {
+			return fmt.Sprintf("may have changed the outcome%s in %s.%s", s.of, s.runs, advice)
+		})
+	}
 	if p.FailsEitherWay > 0 {
 		add(noteKind{topic: "either way"}, "Faults", chart.Plain, p.FailsEitherWay, func(s subject) string {
 			return fmt.Sprintf("changed only how %s fails in %s", s.each, s.runs)
 		})
-	} else if len(p.Changed) == 0 && p.Known > 0 && a.hasRandomFaults() {
+	} else if len(p.Changed) == 0 && p.MaybeFault == 0 && p.Known > 0 && a.hasRandomFaults() {
 		add(noteKind{topic: "unchanged"}, "Faults", chart.Plain, p.Known, func(s subject) string {
 			if len(s.plans) > 1 {
 				s.of = " of " + overview.List(idsOfPlans(s.plans))
@@ -192,10 +198,10 @@ func timeToAgreement(s subject) string {
 	}
 	measure := "from the start of the run to agreement" + s.on
 	switch {
-	case about(least) == about(most):
-		return fmt.Sprintf("%s: %s", measure, about(most))
+	case first.about(least) == first.about(most):
+		return fmt.Sprintf("%s: %s", measure, first.about(most))
 	case len(s.plans) > 1:
-		return fmt.Sprintf("%s: between %s and %s", measure, about(least), about(most))
+		return fmt.Sprintf("%s: between %s and %s", measure, first.about(least), first.about(most))
 	}
-	return fmt.Sprintf("%s: median %s, worst %s", measure, about(first.Median), about(most))
+	return fmt.Sprintf("%s: median %s, worst %s", measure, first.about(first.Median), first.about(most))
 }

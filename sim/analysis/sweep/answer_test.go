@@ -6,8 +6,8 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"math/rand/v2"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -33,17 +33,21 @@ type randomSweep struct {
 
 func newRandomSweep(t *testing.T, r *rand.Rand) randomSweep {
 	pick := func(all ...string) string { return all[r.IntN(len(all))] }
+	hasChance, isleReplies := r.IntN(2) == 0, "3d"
+	if hasChance {
+		isleReplies = "1d..5d"
+	}
 	w := randomSweep{t: t, template: fmt.Sprintf(`format: 2
 scenario: talks
 seed: <seed>
 horizon: <horizon>
 terms: {line: {choice: [river, ridge]}}
-capitals: {north: , south: , cape: , isle: {policy: {replies_in: 1d..5d}}, lake: {policy: {replies_in: <reply>}}}
+capitals: {north: , south: , cape: , isle: {policy: {replies_in: %s}}, lake: {policy: {replies_in: <reply>}}}
 procedure: {rule: %s, window: <window>%s%s}
 expect: [{plan: truce, is: adopted}]
 script:
   - {at: day 1, propose: truce, terms: {line: <line>}, by: north}
-`, pick("majority", "2/3", "unanimous"), pick("", ", veto: [cape]", ", veto: [south, cape]"), pick("", ", silence: consent"))}
+`, isleReplies, pick("majority", "2/3", "unanimous"), pick("", ", veto: [cape]", ", veto: [south, cape]"), pick("", ", silence: consent"))}
 	for _, capital := range []string{"south", "cape"} {
 		verb := pick("consent", "consent", "veto", "object", "abstain")
 		w.template += fmt.Sprintf("  - {at: %dh, %s: truce, by: %s}\n", 1+r.IntN(90), verb, capital)
@@ -53,9 +57,13 @@ script:
 		c.Runs = 4
 		w.template += pick("", "  - {at: 20h, crash: cape, for: 3d}\n", "  - {at: 20h, crash: [south, cape, lake]}\n")
 	}
+	longRange := "window=5h..6d"
+	if hasChance { // then only a short range has a table
+		longRange = "window=1d..3d"
+	}
 	c.Vary = slices.DeleteFunc([]string{
 		pick("", "rule=majority,unanimous"), pick("", "veto=none,[south,cape]"), pick("", "lake.replies_in=1h,3d"),
-		pick("window=1d,3d,9d", "window=2d..5d", "window=5h..6d"),
+		pick("window=1d,3d,9d", "window=2d..5d", longRange),
 	}, func(spec string) bool { return spec == "" })
 	if !slices.Contains(c.Vary, "window=5h..6d") && r.IntN(2) == 0 {
 		c.Vary = append(c.Vary, "seed")
@@ -66,11 +74,11 @@ script:
 	if !c.Direct && !slices.Contains(c.Vary, "window=5h..6d") && r.IntN(2) == 0 {
 		c.Vary = append(c.Vary, "crashes=0.3/d")
 	}
-	switch r.IntN(3) {
-	case 0:
+	switch kind := r.IntN(3); {
+	case kind == 0 && hasChance:
 		w.template = strings.Replace(w.template, "isle: {policy: {",
 			"isle: {scores: {line: {river: 0, ridge: 60}}, walk_away: 30, policy: {bargains: true, ", 1)
-	case 1:
+	case kind == 1:
 		w.template += "  - {at: 1min, amend: truce, set: {line: river}, by: south, settle: false}\n" +
 			"  - {at: 1min, amend: truce, set: {line: ridge}, by: cape}\n"
 	}
@@ -145,6 +153,9 @@ func (w randomSweep) single(run int) singleRun {
 	check(w.t, err)
 	single, plan := singleRun{inputs: inputs, outcome: outcomeOf(r)}, &r.Plans[0]
 	single.hasOtherLine = plan.Outcome == terms.Adopted && inputs["line"] != "" && plan.Terms[0].Value.Choice != inputs["line"]
+	if !w.Direct && single.outcome != "UNKNOWN" && account.Of(r)[0].Cause == account.MaybeFault {
+		return singleRun{inputs: inputs, outcome: "UNKNOWN"}
+	}
 	if faultless := account.RunOf(s, r).Faultless(); faultless != nil {
 		single.isChanged = account.Compare(plan, &faultless.Plans[0]) != account.Unchanged
 	}
@@ -257,34 +268,18 @@ func checkRow(t *testing.T, row map[string]string, all []singleRun) int {
 	return len(runs)
 }
 
-// checkEnds checks that an answer names the ends of the range that no run has, and that its command draws both.
-func (w randomSweep) checkEnds(answer string, singles []singleRun) {
+// checkEnds checks that some runs have the ends of the range.
+func (w randomSweep) checkEnds(singles []singleRun) {
 	i := slices.IndexFunc(w.Vary, func(spec string) bool { return strings.Contains(spec, "..") })
 	if i < 0 {
 		return
 	}
 	ends := strings.Split(strings.TrimPrefix(w.Vary[i], "window="), "..")
-	named := strings.Join(regexp.MustCompile(`the ends? [^.]* not drawn[.,]`).FindAllString(answer, -1), " ")
 	for _, end := range ends {
-		isDrawn := slices.ContainsFunc(singles, func(s singleRun) bool { return s.inputs["truce.window"] == end })
-		if isDrawn == strings.Contains(named, " "+end+" ") {
-			w.t.Errorf("the end %s was drawn: %v, but the answer says %q", end, isDrawn, named)
+		if !slices.ContainsFunc(singles, func(s singleRun) bool { return s.inputs["truce.window"] == end }) {
+			w.t.Errorf("no run has the end %s", end)
 		}
 	}
-	if named == "" {
-		return
-	}
-	c := w.Config
-	c.Vary = slices.Clone(c.Vary)
-	c.Vary[i] = "window=" + strings.Join(ends, ",")
-	wantParts(w.t, answer, c.Vary[i])
-	_, err := fmt.Sscan(regexp.MustCompile(`(?s)To try both ends.*?--runs (\d+)`).FindStringSubmatch(answer)[1], &c.Runs)
-	check(w.t, err)
-	advised, drawn := sweepWith(w.t, c), ""
-	for run := 1; run <= c.Runs; run++ {
-		drawn += string(advised.Unfinished(run).Inputs)
-	}
-	wantParts(w.t, drawn, `window":"`+ends[0], `window":"`+ends[1])
 }
 
 // checkFaults checks that a sweep blames faults as single runs do, and says how long its own faults last.
@@ -325,7 +320,9 @@ func TestRowsAgreeWithSingleRunsAndWithAMerge(t *testing.T) {
 				s := w.single(run)
 				singles = append(singles, s)
 				if s.outcome != "UNKNOWN" {
-					known[fmt.Sprint(s.inputs)] = true
+					own := maps.Clone(s.inputs)
+					delete(own, "seed")
+					known[fmt.Sprint(own)] = true
 				}
 			}
 			covered := 0
@@ -336,13 +333,14 @@ func TestRowsAgreeWithSingleRunsAndWithAMerge(t *testing.T) {
 				t.Errorf("the rows cover %d of %d runs", covered, w.Runs)
 			}
 
-			w.checkEnds(answer, singles)
+			w.checkEnds(singles)
 			w.checkFaults(whole, answer, singles)
 
-			isFixed := !slices.Contains(w.Vary, "seed")
-			hasChance := !isFixed || slices.Contains(w.Vary, "crashes=0.3/d")
-			if isFixed != (whole.SeedWarning() != "") || hasChance != strings.Contains(answer, "%") {
-				t.Error("want a warning if the seed is fixed, and percentages only if the seed or faults vary")
+			isRandom := strings.Contains(w.Text, "1d..5d")
+			seedVaries := slices.Contains(w.Vary, "seed")
+			hasChance := isRandom || seedVaries && !w.Direct || slices.Contains(w.Vary, "crashes=0.3/d")
+			if isRandom && !seedVaries || hasChance != strings.Contains(answer, "%") {
+				t.Error("want the seed to vary if times are random, and percentages only if the runs of a case can differ")
 			}
 			if !hasChance && len(known) > 0 && !strings.Contains(answer, "that was tried") {
 				wantParts(t, answer, " of "+text.Count(len(known), "case"))

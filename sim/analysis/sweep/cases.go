@@ -39,6 +39,9 @@ func (w *Sweep) conditions() conditions {
 	return slices.DeleteFunc(slices.Clone(w.inputs), (*input).isChance)
 }
 
+// OnlyChanceVaries reports whether the runs differ from the file in nothing but the seed and random faults.
+func (w *Sweep) OnlyChanceVaries() bool { return len(w.conditions()) == 0 }
+
 // cases returns the number of cases. Several ranges can have more cases than an integer holds.
 func (c conditions) cases() float64 {
 	n := 1.0

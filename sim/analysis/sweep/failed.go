@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/chart"
 )
 
@@ -21,10 +22,46 @@ type FailedRun struct {
 	Seed int64 `json:"seed"` // the seed of the run; it replays the run only if no other input varies
 }
 
+// Expectation names an expectation of the scenario.
+type Expectation struct {
+	Line int    `json:"line"` // in the scenario's file
+	Text string `json:"text"`
+}
+
+// FailedExpectation says in how many runs an expectation failed.
+type FailedExpectation struct {
+	Expectation
+	Runs int `json:"runs"`
+}
+
+// failedIn returns the expectations that are known to have failed in a run.
+func failedIn(r *sim.Report) (all []Expectation) {
+	for _, f := range r.Findings {
+		isKnown := !f.Unjudged && (f.Settled || !r.NoQuorum)
+		e := Expectation{r.Scenario.LineInFile(f.Pos.Line), f.Text}
+		if isKnown && !f.Held && !slices.Contains(all, e) {
+			all = append(all, e)
+		}
+	}
+	return all
+}
+
+// failedExpectations returns the expectations that failed in any run, in the order of the file.
+func (m *Sum) failedExpectations() (all []FailedExpectation) {
+	for e, runs := range m.unmet {
+		all = append(all, FailedExpectation{e, runs})
+	}
+	slices.SortFunc(all, func(a, b FailedExpectation) int { return cmp.Or(a.Line-b.Line, strings.Compare(a.Text, b.Text)) })
+	return all
+}
+
 // addFailed keeps the failed runs with the lowest numbers, in whatever order the runs are added.
 func (m *Sum) addFailed(r *Result) {
 	if r.Expected != NotHeld {
 		return
+	}
+	for _, e := range r.Failed {
+		m.unmet[e]++
 	}
 	m.failed = append(m.failed, FailedRun{r.Run, m.sweep.seedOf(r.Run)})
 	slices.SortFunc(m.failed, func(a, b FailedRun) int { return a.Run - b.Run })
@@ -110,6 +147,12 @@ func (s *Summary) replayAdvice(f FailedRun) []chart.Para {
 		return []chart.Para{para(chart.Unsure, "These runs cannot be replayed, because an early version of parley played them, "+
 			"which drew its inputs differently.")}
 	}
+	if s.isEarlier && !s.playsTheFile(f) { // the same command would now draw other inputs
+		if s.FailedExample == "" {
+			return []chart.Para{para(chart.Plain, "To save %s as a scenario file, add --examples DIR.", s.nameOf(f))}
+		}
+		return []chart.Para{para(chart.Plain, "To replay %s: %s", s.nameOf(f), s.exampleCommand())}
+	}
 	blocks := []chart.Para{para(chart.Plain, "To replay %s: %s", s.nameOf(f), s.replayCommand(f))}
 	if s.ReplayFile == "" {
 		blocks = append(blocks, para(chart.Plain, replaceFile))
@@ -118,16 +161,23 @@ func (s *Summary) replayAdvice(f FailedRun) []chart.Para {
 		blocks = append(blocks, para(chart.Unsure, "These results come from another version (%s), so a replay can end differently.", s.version))
 	}
 	if s.FailedExample != "" {
-		command := append([]string{"run", advice.File(s.FailedExample)}, s.backendFlags()...)
-		blocks = append(blocks, para(chart.Plain, "It is also saved as a file: %s", advice.Line(command...)))
+		blocks = append(blocks, para(chart.Plain, "It is also saved as a file: %s", s.exampleCommand()))
 	}
 	return blocks
+}
+
+func (s *Summary) exampleCommand() string {
+	return advice.Line(append([]string{"run", advice.File(s.FailedExample)}, s.backendFlags()...)...)
+}
+
+func (s *Summary) playsTheFile(f FailedRun) bool {
+	return s.onlySeedVaries || s.sum != nil && s.sum.sweep.playsTheFile(f.Run)
 }
 
 // replayCommand returns a command that plays only this run, and exits with 1 if the run fails again.
 func (s *Summary) replayCommand(f FailedRun) string {
 	// The flags of run that change an input also skip the expectations, so they would not repeat the failure.
-	if s.onlySeedVaries || s.sum != nil && s.sum.sweep.playsTheFile(f.Run) {
+	if s.playsTheFile(f) {
 		return advice.Line(slices.Concat([]string{"run"}, s.scenarioArguments(), advice.Flag("seed", fmt.Sprint(f.Seed)))...)
 	}
 	shard := advice.Flag("shard", Shard{f.Run, s.Runs}.String())

@@ -39,6 +39,17 @@ type fileHeader struct {
 // misread new files.
 const format = 3
 
+// format returns the format of the sweep's results files.
+func (w *Sweep) format() int {
+	switch {
+	case w.first:
+		return 1
+	case w.isEarlier():
+		return 2
+	}
+	return format
+}
+
 // origin says how the text in the header is read.
 func (h *fileHeader) origin() model.Origin {
 	switch {
@@ -56,13 +67,8 @@ func (h *fileHeader) origin() model.Origin {
 // file does not contain the scenario.
 func (w *Sweep) NewWriter(name string, s Shard, to io.Writer) (write func(*Result) error, err error) {
 	if !strings.HasSuffix(name, ".csv") {
-		h := fileHeader{Format: format, Config: w.Config, Shard: s.String(), FaultsApart: w.hasRandomFaults()}
+		h := fileHeader{Format: w.format(), Config: w.Config, Shard: s.String(), FaultsApart: w.hasRandomFaults()}
 		h.KeepsWords = w.Base.Origin != model.StoredUpTo9
-		if w.first {
-			h.Format = 1
-		} else if w.Base.Origin.IsEarlier() {
-			h.Format = 2
-		}
 		return w.Appender(to), newEncoder(to).Encode(h)
 	}
 	names, _ := w.fields(w.Unfinished(1))
@@ -99,7 +105,7 @@ func (w *Sweep) fields(r *Result) (names, fields []string) {
 	add := func(name, field string) { names, fields = append(names, name), append(fields, field) }
 	add("run", strconv.Itoa(r.Run))
 	for _, in := range w.inputs {
-		if w.first {
+		if w.first || in.faults != nil {
 			add(in.keys[0], storedInput(r, in))
 		} else {
 			add(in.keys[0], in.text(in.draw(r.Run)))
@@ -225,8 +231,9 @@ func (r *Reader) read() (out *Result, err error) {
 }
 
 // hasItsInputs reports whether a result from a file has the inputs that this sweep draws for its run.
+// It trusts the numbers of random faults, since only playing the run could check them.
 func (w *Sweep) hasItsInputs(r *Result) bool {
-	if !w.first {
+	if !w.first && !w.hasRandomFaults() {
 		return string(r.Inputs) == string(w.inputsText(r.Run))
 	}
 	return !slices.ContainsFunc(w.inputs, func(in *input) bool { return in.perRun == 0 && storedInput(r, in) != in.text(in.draw(r.Run)) })
@@ -245,7 +252,7 @@ func (w *Sweep) Resume(file string, in io.Reader, s Shard, add func(*Result)) (e
 	if err != nil {
 		return 0, err
 	}
-	if r.Sweep.Version != w.Version || r.Sweep.first != w.first {
+	if r.Sweep.Version != w.Version || r.Sweep.format() != w.format() {
 		return 0, fmt.Errorf("%s was written by another version of parley or Go, so its results may differ. "+
 			"Resume with the version that created it, or choose another file", file)
 	}
@@ -272,7 +279,7 @@ func Merge(readers []*Reader, emit func(*Result) error) error {
 	shards := make([]*Reader, first.Shard.parts())
 	for _, r := range readers {
 		i := r.Shard.First() - 1
-		if !reflect.DeepEqual(first.Sweep.Config, r.Sweep.Config) || first.Sweep.first != r.Sweep.first || r.Shard.parts() != len(shards) {
+		if !reflect.DeepEqual(first.Sweep.Config, r.Sweep.Config) || first.Sweep.format() != r.Sweep.format() || r.Shard.parts() != len(shards) {
 			return fmt.Errorf("%s and %s are not from the same sweep: they differ in %s; "+
 				"only shards of one sweep can be merged", first.file, r.file, differences(first, r))
 		} else if shards[i] != nil {
@@ -305,7 +312,7 @@ func differences(a, b *Reader) string {
 	for _, part := range []struct {
 		name string
 		same bool
-	}{{"the version of parley or Go", x.Version == y.Version && a.Sweep.first == b.Sweep.first},
+	}{{"the version of parley or Go", x.Version == y.Version && a.Sweep.format() == b.Sweep.format()},
 		{"the scenario", x.Text == y.Text || !sameSteps}, {"--with", sameSteps},
 		{"--vary", slices.Equal(x.Vary, y.Vary)}, {"--seed", x.Seed == y.Seed},
 		{"--runs", x.Runs == y.Runs}, {"--direct", x.Direct == y.Direct}, {"the number of shards", a.Shard.parts() == b.Shard.parts()}} {

@@ -39,7 +39,7 @@ func (w *Sweep) useFirstFormat() {
 }
 
 // classifyFaults spreads up to eight classes over the likely numbers of faults in a run: two
-// standard deviations around the mean. Then classOf takes such a number.
+// standard deviations around the mean.
 func (in *input) classifyFaults() {
 	spread := 2 * math.Sqrt(in.perRun)
 	low, high := int(max(0, in.perRun-spread)), int(math.Ceil(in.perRun+spread))
@@ -73,7 +73,7 @@ func storedInput(r *Result, in *input) string {
 
 // storedFaults returns how many faults of a kind a run had.
 func storedFaults(r *Result, in *input) uint64 {
-	n, _ := strconv.ParseUint(storedInput(r, in), 10, 31) // the checksum has shown that it is a number
+	n, _ := strconv.ParseUint(storedInput(r, in), 10, 31) // a damaged number counts as 0
 	return n
 }
 

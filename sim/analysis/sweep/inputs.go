@@ -32,7 +32,7 @@ type input struct {
 	spec   string                            // the whole value of --vary, such as window=6h..48h
 	values string                            // the text after "=" in --vary, such as 6h..48h; "any" for the seed
 	random uint64                            // seed from which its values are drawn
-	count  uint64                            // number of values, all equally likely; 0 for random faults, where x is the seed from which they are drawn
+	count  uint64                            // number of values, all equally likely; 0 for random faults, where x is the number of the run
 	text   func(x uint64) string             // writes value number x for reports and results files; for faults, it writes how many there are
 	shown  func(x uint64) string             // writes a value for a table; nil: like text
 	isJSON bool                              // whether text returns a number, "true" or "false": JSON writes these without quotes
@@ -45,10 +45,12 @@ type input struct {
 	term  string                     // the id of the term that the input sets, or ""
 	lasts model.Span                 // for random faults: how long each lasts
 
+	assigned map[int]uint64 // by run: the values that are not left to chance; see Sweep.cover
+
 	untried string // a sentence about values, nodes or links that no run has, although the input seems to cover them; or ""
 
 	labels  []string           // names of the classes in which values are counted, at most maxClasses; none for the seed
-	classOf func(x uint64) int // returns the class of value number x, as an index of labels; 0 for the seed
+	classOf func(x uint64) int // returns the class of value number x, or of x faults, as an index of labels; 0 for the seed
 }
 
 func (in *input) isSeed() bool { return slices.Equal(in.replaces, []string{"seed"}) }
@@ -57,17 +59,22 @@ func (in *input) isSeed() bool { return slices.Equal(in.replaces, []string{"seed
 // are counted from 1. The value does not depend on other runs, so the runs can be played in any
 // order.
 func (in *input) draw(run int) uint64 {
-	u := policy.Mix(in.random + uint64(run)*golden)
 	if in.count == 0 {
-		return u
+		return uint64(run)
+	}
+	if x, found := in.assigned[run]; found {
+		return x
 	}
 	// This maps u evenly to 0..count-1 (Lemire, "Fast random integer generation in an interval",
 	// 2019).
-	high, _ := bits.Mul64(u, in.count)
+	high, _ := bits.Mul64(in.randomOf(run), in.count)
 	return high
 }
 
-// golden makes the random numbers of the runs differ: the method draw multiplies the number of the
+// randomOf returns the input's random number for a run.
+func (in *input) randomOf(run int) uint64 { return policy.Mix(in.random + uint64(run)*golden) }
+
+// golden makes the random numbers of the runs differ: the method randomOf multiplies the number of the
 // run by golden. The value is 2^64 divided by the golden ratio, as in the generator SplitMix64.
 const golden = 0x9e3779b97f4a7c15
 
@@ -259,6 +266,9 @@ func (in *input) readValues(s *model.Scenario, t *terms.Term, values string, set
 			return fmt.Errorf("%s is greater than %s; put the smaller value first", from, to)
 		}
 		step := stepOf(t, low, high)
+		if t.Kind == terms.KindDuration && (high-low)%step != 0 && !s.Origin.IsEarlier() {
+			step = 1 // whole minutes would miss the end
+		}
 		in.count = uint64((high-low)/step) + 1
 		if t.Kind == terms.KindDuration && step > int64(terms.Minute) && low < high {
 			in.untried = fmt.Sprintf("The range %s was tried only in steps of %s.", values, terms.Duration(step))

@@ -51,6 +51,7 @@ type ending struct {
 	changedTerms  string // the varied terms that the adopted text has otherwise, such as "fare and trips"
 	withoutFaults terms.Outcome
 	change        account.Change
+	maybeFault    bool
 	failure       string // a key of failureWords, or ""
 }
 
@@ -71,7 +72,7 @@ func (m *Sum) endingOf(r *Result, plan string) ending {
 	if p == nil || r.Technical == CheckFailed {
 		return e
 	}
-	e.outcome, e.notInForce = p.Outcome, p.NotInForce
+	e.outcome, e.notInForce, e.maybeFault = p.Outcome, p.NotInForce, p.MaybeFault
 	e.changedTerms = text.Join(p.ChangedTerms, "and")
 	e.withoutFaults, e.change = p.WithoutFaults, account.Change(p.Change)
 	isStopped := p.Outcome == terms.Vetoed || p.Outcome == terms.Rejected && !p.Outvoted
@@ -139,7 +140,9 @@ func (e ending) String() string {
 	if e.failure != "" {
 		technical = append(technical, failureWords[e.failure])
 	}
-	if e.withoutFaults != "" {
+	if e.maybeFault {
+		technical = append(technical, "perhaps changed by faults")
+	} else if e.withoutFaults != "" {
 		technical = append(technical, outcomeWords(e.withoutFaults)+" without faults")
 	} else if e.change != account.Unchanged {
 		technical = append(technical, "changed by faults")

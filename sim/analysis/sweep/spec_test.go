@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -78,12 +79,15 @@ func TestVary(t *testing.T) {
 				if run == 1 && inputs != want {
 					t.Errorf("%s: run 1 has %s, want %s: the inputs that a sweep draws must never change", spec, inputs, want)
 				}
-			} else if !matches(inputs, want) {
+			} else if inputs = addedSeed.ReplaceAllString(inputs, ""); !matches(inputs, want) {
 				t.Errorf("%s: run %d has the inputs %s, want the pattern %s", spec, run, inputs, want)
 			}
 		}
 	}
 }
+
+// addedSeed matches the seed, which varies because the scenario has random times.
+var addedSeed = regexp.MustCompile(`,"seed":\d+|"seed":\d+,`)
 
 // matches reports whether the inputs of a run match a pattern. In the pattern `"x":3-12 whole`, the
 // input x must be a whole number from 3 to 12.
@@ -307,35 +311,36 @@ func TestNewErrors(t *testing.T) {
 var someSpecs = []string{"seed", "london.walk_away=3..12", "replies_in=1h..5d", "moscow.red_lines=on,off", "needs=on,off", "length=14d,30d,60d",
 	"peace.troops=0..30000", "london.concession=0.2..5", "paris.otherwise=consent,object,abstain,silence", "crashes=0.2/d", "cuts=1/w for 1h..9d"}
 
-// TestInputsAreIndependent checks that an input of a run does not depend on the number of runs or
-// on the other inputs.
+// TestInputsAreIndependent checks that an input of an early run does not depend on the number of runs or
+// on the other inputs. The last runs get the values that no run has drawn.
 func TestInputsAreIndependent(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		specs := rapid.SliceOfNDistinct(rapid.SampledFrom(someSpecs), 1, 6, rapid.ID).Draw(t, "specs")
-		seed, run := rapid.Int64().Draw(t, "seed"), rapid.IntRange(1, 1000).Draw(t, "run")
-		a, err := newSweep(t, 1000, seed, false, specs...)
+		seed, run := rapid.Int64().Draw(t, "seed"), rapid.IntRange(1, 100).Draw(t, "run")
+		a, err := newSweep(t, 2039, seed, false, specs...)
 		if err != nil {
 			t.Fatalf("%v", err)
 		}
-		b, err := newSweep(t, sweep.MaxRuns, seed, false, specs...)
+		b, err := newSweep(t, 4093, seed, false, specs...)
 		if err != nil {
 			t.Fatalf("%v", err)
 		}
 		one, two := inputs(t, a, run), inputs(t, b, run)
 		if !reflect.DeepEqual(one, two) {
-			t.Fatalf("run %d has the inputs %v in a sweep of 1000 runs, but %v in a longer one", run, one, two)
+			t.Fatalf("run %d has the inputs %v in one sweep, but %v in a longer one", run, one, two)
 		}
-		alone, err := newSweep(t, 1000, seed, false, specs[0])
+		alone, err := newSweep(t, 2039, seed, false, specs[0])
 		if err != nil {
 			t.Fatalf("%v", err)
 		}
 		for name, v := range inputs(t, alone, run) {
-			if one[name] != v {
+			isAdded := name == "seed" && one[name] == nil // the other inputs can replace all random times
+			if one[name] != v && !isAdded {
 				t.Fatalf("run %d: %s is %v in a sweep with --vary %q, but %v with only the first of these", run, name, one[name], specs, v)
 			}
 		}
 		if len(a.Variant(run).Script) != len(b.Variant(run).Script) {
-			t.Fatalf("run %d has the same inputs in a sweep of 1000 runs and in a longer one, but scripts of different lengths", run)
+			t.Fatalf("run %d has the same inputs in one sweep and in a longer one, but scripts of different lengths", run)
 		}
 	})
 }

@@ -20,11 +20,11 @@ type Sum struct {
 	classes   [][maxClasses]int  // for each input and each class of its values: the number of runs
 
 	failed []FailedRun           // see Summary.FailedRuns
+	unmet  map[Expectation]int   // number of runs in which each expectation failed
 	times  map[string][]timedRun // by the keys of Result.Slowest
 
 	lost *LostVetoes
 
-	ends   map[rangeEnd]bool // those that were drawn
 	layout layout
 	once   *Sum // has one run of each case; nil if the runs of a case can differ, or with more than maxDistinct cases
 }
@@ -44,6 +44,9 @@ type planCounts struct {
 	examples map[string][]int // by the keys of changed: the numbers of the first such runs
 
 	eitherWay int // runs in which faults changed only how it fails
+
+	doubtful   int      // runs with PlanResult.MaybeFault
+	unscripted []string // of all those runs, sorted
 
 	refusedVetoes RefusedVetoes
 	refusedIn     []int // the first runs with a refused veto
@@ -66,7 +69,7 @@ func (w *Sweep) NewSum(s Shard) *Sum {
 
 func (w *Sweep) newSum(s Shard) *Sum {
 	m := &Sum{sweep: w, shard: s, seen: map[uint64]bool{}, technical: map[string]int{}, expected: map[string]int{}, classes: make([][maxClasses]int, len(w.inputs)),
-		machines: make([]contingencyTable, len(w.inputs)), times: map[string][]timedRun{}, ends: map[rangeEnd]bool{}, layout: w.layout()}
+		machines: make([]contingencyTable, len(w.inputs)), times: map[string][]timedRun{}, unmet: map[Expectation]int{}, layout: w.layout()}
 	for range w.Base.Plans {
 		m.plans = append(m.plans, planCounts{outcomes: map[terms.Outcome]int{}, changed: map[string]int{},
 			blockers: map[string]*Blocker{}, together: map[string]int{}, tables: make([]contingencyTable, len(w.inputs)),
@@ -90,12 +93,11 @@ func (m *Sum) count(r *Result) {
 	m.expected[r.Expected]++
 	m.addFailed(r)
 	m.addTimes(r)
-	m.addEnds(r.Run)
 	m.lost = m.lost.joined(r.LostVetoes)
 	classes := make([]int, len(m.classes))
 	for i, in := range m.sweep.inputs {
 		x := in.draw(r.Run)
-		if m.sweep.first && in.perRun > 0 {
+		if in.faults != nil {
 			x = storedFaults(r, in)
 		}
 		classes[i] = in.classOf(x)
@@ -137,6 +139,10 @@ func (p *planCounts) add(run int, r *PlanResult, classes []int) {
 		for i, class := range classes {
 			p.tables[i][class][column]++
 		}
+	}
+	if r.MaybeFault {
+		p.addDoubt(r)
+		return
 	}
 	if r.failsEitherWay() { // a consent can be missing only because of a fault, but a no was said
 		p.eitherWay++

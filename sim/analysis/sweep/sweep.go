@@ -2,7 +2,7 @@
 // outcome was seen, how long agreement took, who blocked it, and on which input the outcome
 // depends.
 //
-// The inputs of a run follow from the sweep's seed and the run's number alone. So the parts of a
+// The inputs of a run follow from the configuration and the run's number alone. So the parts of a
 // sweep can be played on different computers. Together, they give the result of the whole sweep.
 //
 // Technical and political outcomes are counted separately. If the nodes had no quorum
@@ -29,7 +29,7 @@ type Config struct {
 	Version  string   `json:"version"`  // versions of parley and Go; results of different versions cannot be merged
 	Scenario string   `json:"scenario"` // id of the scenario
 	Text     string   `json:"text"`     // text of the scenario file
-	Vary     []string `json:"vary"`     // the values of --vary; if there are none, only the seed varies
+	Vary     []string `json:"vary"`     // the values of --vary; New adds the seed if there are none, or if the scenario depends on it
 	Seed     int64    `json:"seed"`     // seed of the sweep, from which the values of all inputs are drawn
 	Runs     int      `json:"runs"`     // number of runs of the whole sweep, even if the sweep is played in parts
 	Direct   bool     `json:"direct"`   // true: play on the state machine alone, without Raft
@@ -72,23 +72,10 @@ func New(c Config, s *model.Scenario) (*Sweep, error) {
 	}
 	c.Scenario = s.ID
 	w := &Sweep{Config: c, Base: s, names: map[*input]string{}}
-	before := map[string]string{} // by part of the scenario: the value of --vary that sets it
 	for _, spec := range c.Vary {
-		inputs, err := w.parseVary(spec)
-		for _, in := range inputs {
-			w.names[in] = in.nameIn(spec, len(inputs))
-			in.random = policy.Hash(w.Seed, in.keys[0])
-			for _, what := range in.replaces {
-				if first := before[what]; first != "" && err == nil {
-					err = fmt.Errorf("%s is already varied by --vary %.80s; use only one of the two", what, first)
-				}
-				before[what] = spec
-			}
-		}
-		if err != nil {
+		if err := w.addInputs(spec); err != nil {
 			return nil, fmt.Errorf("--vary %.80s: %w", spec, err)
 		}
-		w.inputs = append(w.inputs, inputs...)
 	}
 	if err := w.votes.prepare(); err != nil {
 		return nil, err
@@ -100,11 +87,42 @@ func New(c Config, s *model.Scenario) (*Sweep, error) {
 	if !slices.ContainsFunc(w.inputs, func(in *input) bool { return in.count != 1 }) {
 		return nil, fmt.Errorf("the inputs of all %d runs are the same, since --vary gives each input only one value (%s): list more values", w.Runs, strings.Join(w.Vary, ", "))
 	}
+	if !w.isEarlier() && !w.seedVaries() && w.dependsOnSeed() {
+		w.Vary = append(slices.Clip(w.Vary), "seed")
+		if err := w.addInputs("seed"); err != nil {
+			return nil, err
+		}
+	}
 	w.hasChance = w.runsCanDiffer()
+	if !w.isEarlier() {
+		w.cover()
+	}
 	var err error
 	w.program, err = sim.CompileBrief(s)
 	return w, err
 }
+
+// addInputs adds the inputs that a value of --vary names.
+func (w *Sweep) addInputs(spec string) error {
+	inputs, err := w.parseVary(spec)
+	if err != nil {
+		return err
+	}
+	for _, in := range inputs {
+		for _, what := range in.replaces {
+			if i := slices.IndexFunc(w.inputs, func(x *input) bool { return slices.Contains(x.replaces, what) }); i >= 0 {
+				return fmt.Errorf("%s is already varied by --vary %.80s; use only one of the two", what, w.inputs[i].spec)
+			}
+		}
+		w.names[in] = in.nameIn(spec, len(inputs))
+		in.random, in.assigned = policy.Hash(w.Seed, in.keys[0]), map[int]uint64{}
+		w.inputs = append(w.inputs, in)
+	}
+	return nil
+}
+
+// isEarlier reports whether the sweep comes from a results file of format 1 or 2, and so keeps the draws of that format.
+func (w *Sweep) isEarlier() bool { return w.Base.Origin.IsEarlier() }
 
 func (w *Sweep) onlySeedVaries() bool { return len(w.inputs) == 1 && w.inputs[0].isSeed() }
 
@@ -133,8 +151,17 @@ func drawsFromSeed(s *model.Scenario) bool {
 // are counted from 1.
 func (w *Sweep) Variant(run int) *model.Scenario { return w.variantOf(w.baseOf(run), run) }
 
+// withoutRandomFaults is Variant without the run's random faults.
+func (w *Sweep) withoutRandomFaults(run int) *model.Scenario {
+	return applied(w.baseOf(run), slices.DeleteFunc(slices.Clone(w.inputs), func(in *input) bool { return in.faults != nil }), run)
+}
+
 // variantOf applies the inputs of a run, except for the rule and the veto, to a copy of a scenario.
 func (w *Sweep) variantOf(base *model.Scenario, run int) *model.Scenario {
+	return applied(base, w.inputs, run)
+}
+
+func applied(base *model.Scenario, inputs []*input, run int) *model.Scenario {
 	s := *base
 	s.Parties, s.Plans, s.Script = slices.Clone(s.Parties), slices.Clone(s.Plans), slices.Clip(s.Script)
 	for i := range s.Plans {
@@ -151,7 +178,7 @@ func (w *Sweep) variantOf(base *model.Scenario, run int) *model.Scenario {
 		}
 	}
 	for _, last := range []bool{false, true} {
-		for _, in := range w.inputs {
+		for _, in := range inputs {
 			if in.last == last {
 				in.apply(&s, in.draw(run))
 			}

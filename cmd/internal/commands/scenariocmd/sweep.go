@@ -44,7 +44,7 @@ func SweepCommand(e *console.Env) *cli.Command {
 			&cli.StringFlag{Name: "shard", Usage: "run only shard `I/N`; 2/8 is the second of 8 shards"},
 			&cli.StringFlag{Name: "shard-from-zero", Usage: "like --shard `I/N`, but numbered from 0, " +
 				"as in a Kubernetes indexed Job"},
-			console.BoolFlag("strict", "exit with status 1 if an expectation failed in any run, or with 3 if no run could check them"),
+			console.BoolFlag("strict", "exit with status 1 if an expectation failed in any case, or with 3 if no run could check them"),
 			console.BoolFlag("verbose", "also print the details: times, who blocked each plan, and which inputs matter"),
 			console.BoolFlag("json", "print the summary as JSON"),
 			&cli.StringFlag{Name: "html", Usage: "write an HTML summary with charts to file `F`"},
@@ -229,5 +229,5 @@ func summarize(e *console.Env, c *cli.Context, w *sweep.Sweep, shard sweep.Shard
 	if err := errors.Join(printSweep(e, c, w, shard, s), unwritten); err != nil {
 		return err
 	}
-	return sweepStatus(e, c, s)
+	return sweepStatus(e, c, w, s)
 }

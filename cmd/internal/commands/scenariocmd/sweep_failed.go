@@ -24,7 +24,7 @@ func replayFile(c *cli.Context) string {
 }
 
 // sweepStatus returns the error with which a finished sweep exits, if any. As in run, a failure outranks an unknown result.
-func sweepStatus(e *console.Env, c *cli.Context, s *sweep.Summary) error {
+func sweepStatus(e *console.Env, c *cli.Context, w *sweep.Sweep, s *sweep.Summary) error {
 	has := func(outcome string) bool {
 		return slices.ContainsFunc(s.Technical, func(t sweep.OutcomeShare) bool { return t.Outcome == outcome })
 	}
@@ -32,7 +32,7 @@ func sweepStatus(e *console.Env, c *cli.Context, s *sweep.Summary) error {
 	case has(sweep.CheckFailed):
 		return &console.Failure{Status: sim.StatusFailed, Text: "a consistency check failed in some runs\n" +
 			"This is a bug in Parley. Please report it; see “Report a bug” in Parley's CONTRIBUTING.md."}
-	case c.Bool("strict") && s.Failed() > 0:
+	case s.Failed() > 0 && (c.Bool("strict") || w.OnlyChanceVaries()):
 		return &console.Failure{Status: sim.StatusFailed,
 			Text: fmt.Sprintf("an expectation failed in %d of %s", s.Failed(), text.Count(s.Played, "run"))}
 	case has(sweep.Unfinished):

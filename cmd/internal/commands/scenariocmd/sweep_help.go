@@ -46,8 +46,11 @@ replies_in=6h..3d. Each capital with that setting then gets its own value.
 The same goes for the plan, as in window=1d,2d,5d. A range of windows has
 only whole days if both its ends are whole days, and otherwise every minute.
 
-Without --vary, only the seed varies. With --vary, every run has the file's
-seed, and so the same elections and random times, unless you add --vary seed.
+Without --vary, only the seed varies. It also varies if the file has random
+times, bargaining, lossy links or an expectation about Raft. Otherwise every
+run has the file's seed, and so the same elections, unless you add --vary seed.
+Every case is played if they fit into --runs, and otherwise both ends of each
+range.
 
 Faults need nodes, so leave out --direct to vary them. A rate of 0.5/d means
 one fault every two days on average. Without "for", each fault is repaired
@@ -68,7 +71,8 @@ into the same result as a single sweep.
 
 Exit status:
   0  all runs finished
-  1  a consistency check failed in a run; with --strict, also an expectation
+  1  a consistency check or an expectation failed in a run; if more than the
+     seed and faults vary, expectations count only with --strict
   2  invalid arguments or input file
   3  the sweep was interrupted, or a run could not finish; with --strict,
      also if the expectations were unknown in every run`

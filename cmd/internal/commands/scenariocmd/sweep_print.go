@@ -29,17 +29,9 @@ func printSweep(e *console.Env, c *cli.Context, w *sweep.Sweep, shard sweep.Shar
 		sections = append(sections, s.Report()...)
 	}
 	var text strings.Builder
-	err := errors.Join(chart.Text(&text, e.Style(c), "", sections...),
+	return errors.Join(chart.Text(&text, e.Style(c), "", sections...),
 		e.WriteFile(c.String("html"), func(to io.Writer) error { return chart.Page(to, s.Title(), s.Page()...) }),
 		e.Output(c, s, text.String()))
-	var flags []string
-	if c.Bool("strict") {
-		flags = append(flags, "--strict")
-	}
-	if warning := s.SeedWarning(flags...); warning != "" {
-		e.PrintErr("parley: warning: %s", warning)
-	}
-	return err
 }
 
 // printReplay prints the inputs of a run, and the report that parley run gives.
