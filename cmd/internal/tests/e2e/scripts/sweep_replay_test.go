@@ -85,7 +85,11 @@ func TestSweepPrintsACommandThatReplaysAFailure(t *testing.T) {
 				d := desk{t, t.TempDir(), rand.New(rand.NewPCG(seed, uint64(len(name))))}
 				file := d.write(d.name(".yaml"), c.scenario)
 				flags := append([]string{"--runs=16", fmt.Sprint("--seed=", -d.r.IntN(1000)), "--out=runs.jsonl"}, c.flags...)
-				replay := d.replayOf(0, slices.Concat(flags, []string{"--html=page.html", "--", file})...)
+				status := 1
+				if name == "list direct" { // some cases are meant to fail
+					status = 0
+				}
+				replay := d.replayOf(status, slices.Concat(flags, []string{"--html=page.html", "--", file})...)
 				if resumed := d.replayOf(1, slices.Concat(flags, []string{"--resume", "--strict", "--", file})...); resumed != replay {
 					t.Errorf("after --resume the command is\n%s\nwant\n%s", resumed, replay)
 				}
