@@ -4,11 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/internal/veto"
 )
 
@@ -40,16 +37,6 @@ func blocksOf(blockers veto.Blocks) []Block {
 		all = append(all, Block(b))
 	}
 	return all
-}
-
-// excuseKeptOut replaces the blockers of a run with faults by those of its account, which knows what the faults did.
-func (r *Result) excuseKeptOut(played *sim.Report) {
-	accounts := sync.OnceValue(func() []*account.Plan { return account.WithoutReplays(played) })
-	for i := range played.Plans {
-		if p := r.Plans[played.Plans[i].ID]; p.Blocked != nil {
-			p.Blocked = blocksOf(accounts()[i].Blockers)
-		}
-	}
 }
 
 // addBlockers counts who blocked the plan in one run.
