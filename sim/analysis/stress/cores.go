@@ -40,7 +40,12 @@ func (c cores) each(n int, do func(i int) error) error {
 	all, ctx := errgroup.WithContext(context.Background())
 	all.SetLimit(cap(c))
 	for i := 0; i < n && ctx.Err() == nil; i++ {
-		all.Go(func() error { return do(i) })
+		all.Go(func() error {
+			if ctx.Err() != nil { // a job has failed while this one waited for a processor
+				return nil
+			}
+			return do(i)
+		})
 	}
 	return all.Wait()
 }
