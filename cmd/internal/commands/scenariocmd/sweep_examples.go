@@ -42,7 +42,7 @@ func writeExamples(e *console.Env, c *cli.Context, w *sweep.Sweep, sum *sweep.Su
 	if failedName != "" {
 		files[failedName] = failedText
 	}
-	if err := writeScenarios(folder, files); err != nil {
+	if err := writeScenarios(e, folder, files); err != nil {
 		return err
 	}
 	if failedName != "" {
