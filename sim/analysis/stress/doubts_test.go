@@ -28,6 +28,9 @@ func TestNoFaultIsHarmlessThatARunDoubts(t *testing.T) {
 	doubted := 0
 	for seed, left := uint64(0), depth.Cases(10); left > 0 || doubted == 0; seed++ {
 		file := grown.SeveralWithoutFaults(seed)
+		if seed%2 == 0 { // the crash of a capital that never moves tends to leave every outcome as it is
+			file = strings.Replace(file, "hill, lake]", "hill, lake, mute]", 1)
+		}
 		s := must(scenarios.Parse("talks.yaml", []byte(file)))
 		if len(s.Plans) > 3 || !strings.Contains(file, "amend:") {
 			continue
