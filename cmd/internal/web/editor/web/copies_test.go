@@ -61,6 +61,7 @@ script:
   - {at: 0h, propose: truce, by: oslo}
   - {at: 1d, amend: truce, set: {zone: 10 km}, by: oslo}
   - {at: 3d, consent: truce, by: lima}
+format: 1
 `
 
 func TestAVoteBeyondTheHorizon(t *testing.T) {
