@@ -27,7 +27,7 @@ func passedOverObjects(w wording.Words, p *account.Plan) (all []jsonPassedOver) 
 	for _, x := range p.PassedOver {
 		o := jsonPassedOver{Capital: x.Answer.Capital, Closed: x.Closed, Caller: x.Caller, Away: x.Answer.Away}
 		o.Stage = terse.Only(w.HasSeveralStages(p.View), x.Answer.Stage)
-		if past := x.Vetoed; past != nil {
+		if past := x.Vetoed; past != nil && !past.IsObjection {
 			o.Vetoed = &jsonPastVeto{past.Plan, past.Version, list(past.Unchanged)}
 		}
 		all = append(all, o)

@@ -50,7 +50,7 @@ func (b *Book) findHolders() {
 		v.recalled = map[string]*PastVeto{}
 		for _, passed := range v.passages { // the text can have changed since an earlier stage
 			for _, capital := range passed.holders {
-				v.recalled[capital] = b.history.recall(seat{x.outline.ID, capital}, x.outline.Terms)
+				v.recalled[capital] = b.pastNo(seat{x.outline.ID, capital}, x.outline.Terms)
 			}
 		}
 	}

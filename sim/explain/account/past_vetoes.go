@@ -17,6 +17,7 @@ type PastVeto struct {
 	Version       int
 	Unchanged     []string // the vetoed terms that have the same value in both texts
 	IsWhole       bool     // the veto cites none of its text's terms, and the texts are the same; Unchanged has all terms
+	IsObjection   bool     // the move was an objection to another plan
 }
 
 // EvadedVetoes returns the vetoes against values that an open plan has, of the capitals that have no standing veto, and
@@ -57,6 +58,20 @@ func (b *Book) VetoOfAdoptedText(p *Plan, capital string) *PastVeto {
 	return past
 }
 
+// pastNo returns the veto that matters most for a text of a plan or, failing that, an objection to the same
+// values in another plan. It can return nil.
+func (b *Book) pastNo(own seat, text []terms.Setting) *PastVeto {
+	if past := b.history.recall(own, text); past != nil {
+		return past
+	}
+	past := b.objections.recall(own, text)
+	if past == nil || past.Plan == own.plan {
+		return nil
+	}
+	past.IsObjection = true
+	return past
+}
+
 // JustUncited returns the terms that a veto had cited until the last entry replaced that veto.
 func (b *Book) JustUncited() []string { return b.uncited }
 
@@ -94,6 +109,7 @@ type stance struct {
 	text    []terms.Setting
 	values  textValues
 
+	isVeto      bool
 	isSettled   bool // the capital has since let another version pass
 	isTakenBack bool // the capital has since let all the vetoed values pass
 }
@@ -113,10 +129,10 @@ func (t textValues) parts(capital string) []vetoedText {
 	return all
 }
 
-// note takes a move that the rules have accepted in an open vote, after its events.
-func (h *vetoHistory) note(e *terms.Entry, v *vote) {
+// note takes a move that the rules have accepted in an open vote, after its events. The verb no counts as a veto.
+func (h *vetoHistory) note(e *terms.Entry, v *vote, no terms.Verb) {
 	m := &e.Move
-	isVeto, hasVetoed := m.Verb == terms.VerbVeto, slices.Contains(h.vetoers, m.Capital)
+	isVeto, hasVetoed := m.Verb == no, slices.Contains(h.vetoers, m.Capital)
 	isPlainConsent := consents(e) && m.If == nil && !m.NoConsent
 	letsPass := isPlainConsent || m.Verb == terms.VerbLift || m.Verb == terms.VerbAbstain
 	relents := hasVetoed && letsPass && v.vetoes[m.Capital] == nil
@@ -124,7 +140,7 @@ func (h *vetoHistory) note(e *terms.Entry, v *vote) {
 		h.vetoers = append(h.vetoers, m.Capital)
 	}
 	if isVeto || relents {
-		h.pending = append(h.pending, &stance{move: m, version: v.version, text: v.text})
+		h.pending = append(h.pending, &stance{move: m, version: v.version, text: v.text, isVeto: isVeto})
 	}
 }
 
@@ -134,15 +150,15 @@ func (h *vetoHistory) indexPending() {
 	}
 	for _, x := range h.pending {
 		x.values = h.valuesOf(x.text)
-		own, isVeto := seat{x.move.Plan, x.move.Capital}, x.move.Verb == terms.VerbVeto
+		own := seat{x.move.Plan, x.move.Capital}
 		for _, part := range x.values.parts(own.capital) {
-			if !isVeto {
+			if !x.isVeto {
 				delete(h.byText, part)
 			} else if part.term == "" || slices.Contains(x.move.Citing, part.term) {
 				h.byText[part] = append(h.byText[part], x)
 			}
 		}
-		if isVeto {
+		if x.isVeto {
 			h.byPlan[own] = append(h.byPlan[own], x)
 			continue
 		}

@@ -70,7 +70,11 @@ func (w Words) PastVetoes(v *terms.PlanView, all []account.PassedOver) []string 
 }
 
 func (w Words) PastVeto(x account.PastVeto, who []string) string {
-	clause := fmt.Sprintf("%s vetoed %s v%d", w.ListAll(who), w.Plan(x.Plan), x.Version)
+	did := "vetoed"
+	if x.IsObjection {
+		did = "objected to"
+	}
+	clause := fmt.Sprintf("%s %s %s v%d", w.ListAll(who), did, w.Plan(x.Plan), x.Version)
 	if x.IsWhole {
 		return clause + ", which had the same terms"
 	}

@@ -59,6 +59,13 @@ func TestTheReportShowsThatAVetoHolds(t *testing.T) {
 	}
 }
 
+func TestTheResultNamesWhoClosedAFailedVote(t *testing.T) {
+	out := reporttest.Text(t, playTruce(t, romeHasVeto, "call: truce, by: oslo"), reporttest.WideRows)
+	if !strings.Contains(labelled(out, "Why"), "Oslo closed the vote.") {
+		t.Error(out)
+	}
+}
+
 func TestAMoveThatBringsBackAnEarlierVetoClearsNone(t *testing.T) {
 	const steps = vetoZone + narrowZone + "veto: truce, citing: notice, by: rome; amend: truce, set: {zone: 10 km, notice: 1 day}, by: oslo;"
 	out := reporttest.Text(t, playTruce(t, romeHasVeto, steps), reporttest.WideRows)
@@ -80,6 +87,8 @@ func TestTheResultSaysHowAVetoHolderWasPassedOver(t *testing.T) {
 		"reworded": {"veto: truce, by: rome; amend: truce, set: {notice: 2 days}, by: oslo;" + bernAgrees,
 			"Rome vetoed truce v1, which had the same terms. " + without("v2") + "."},
 		"new name": {vetoZone + copyTruce + "consent: pause, by: bern", sameZone + without("pause v1") + "."},
+		"new name after an objection": {"object: truce, by: rome;" + copyTruce + "consent: pause, by: bern",
+			"Rome objected to truce v1, which had the same terms. " + without("pause v1") + "."},
 		"value in another text": {vetoZone + narrowZone + "consent: truce, by: [rome, bern];" + zoneAlone + "consent: pause, by: bern",
 			sameZone + without("pause v1") + "."},
 		"later veto": {copyTruce + bernAgrees + "call: truce, by: oslo; veto: pause, by: rome", "Rome has a veto, but Oslo closed the vote without it."},

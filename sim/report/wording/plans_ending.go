@@ -241,7 +241,7 @@ func (w Words) WhyNotAdopted(p *account.Plan, failed []string) []Line {
 				closed = append(closed, Line{Text: w.Reason(v.ID, &r), Machine: true})
 			}
 		case r.Kind == terms.ReasonWindow:
-			if !w.InRows { // a row says how the vote closed
+			if !w.InRows || f.Closed == terms.ClosedByCall { // a row shows a deadline, but a caller has a part in the outcome
 				closed = append(closed, Line{Text: w.Reason(v.ID, &r), Kind: aboutRefusal})
 			}
 			missing = append(missing, w.missing(p, Without(f.Absent, named), blameless, ", either.")...)
