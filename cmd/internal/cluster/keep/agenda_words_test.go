@@ -1,10 +1,11 @@
-package agenda
+package keep
 
 import (
 	"fmt"
 	"math/rand/v2"
 	"testing"
 
+	"github.com/parley-sim/parley/cmd/internal/cluster/agenda"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 )
@@ -25,7 +26,7 @@ func TestCommandsReadValuesAsFilesDo(t *testing.T) {
 		if isSameInFile {
 			want = first
 		}
-		if got := Words(live, "zone", second).Choice; got != want {
+		if got := agenda.Words(live, "zone", second).Choice; got != want {
 			t.Errorf("after %q, a command reads %q as %q, and a file as %q", first, second, got, want)
 		}
 	}
@@ -35,7 +36,7 @@ func TestSpellingOutTheDefaultChangesNoProcedure(t *testing.T) {
 	with := func(decides terms.DecisionTime) []terms.Procedure {
 		return []terms.Procedure{{Stages: []terms.Stage{{Decides: decides}}}}
 	}
-	if !SameProcedures(with(""), with(terms.WhenWon)) || SameProcedures(with(""), with(terms.AtClose)) {
+	if !agenda.SameProcedures(with(""), with(terms.WhenWon)) || agenda.SameProcedures(with(""), with(terms.AtClose)) {
 		t.Error(`only "when-won" must match a stage without "decides"`)
 	}
 }
