@@ -21,7 +21,8 @@ func (w Words) passedOverLines(p *account.Plan) []string {
 	untold := slices.DeleteFunc(slices.Clone(p.PassedOver), func(x account.PassedOver) bool {
 		hasSilenceLine := x.Answer.BySilence() && x.Version == p.View.Version
 		hasFaultNote := w.Book.IsForParty() && x.Answer.Is == account.KeptOut && x.Version == p.View.Version
-		return hasSilenceLine || hasFaultNote || p.FaultDecidedVote(x)
+		hasFaultLine := p.FaultDecidedVote(x) && x.Caller == "" // a caller shares the cause with the fault
+		return hasSilenceLine || hasFaultNote || hasFaultLine
 	})
 	missing := Grouped(untold, HolderOf, func(x account.PassedOver, who []string) string {
 		return w.MissingVote(p.View, x, who) + w.failedAttempt(x, who) + w.LaterConsent(x, who)

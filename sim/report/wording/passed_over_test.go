@@ -66,6 +66,14 @@ func TestTheResultNamesWhoClosedAFailedVote(t *testing.T) {
 	}
 }
 
+func TestTheResultNamesACallerBesideAFault(t *testing.T) {
+	run := playTruce(t, romeHasVeto+", callers: [oslo]", bernAgrees+"crash: rome, for: 2d; veto: truce, by: rome; call: truce, by: oslo")
+	out := reporttest.Text(t, run, reporttest.WideRows)
+	if !strings.Contains(labelled(out, "Veto"), "Oslo closed the vote") || !strings.Contains(out, "CHANGED THE OUTCOME") {
+		t.Error(out)
+	}
+}
+
 func TestAMoveThatBringsBackAnEarlierVetoClearsNone(t *testing.T) {
 	const steps = vetoZone + narrowZone + "veto: truce, citing: notice, by: rome; amend: truce, set: {zone: 10 km, notice: 1 day}, by: oslo;"
 	out := reporttest.Text(t, playTruce(t, romeHasVeto, steps), reporttest.WideRows)
