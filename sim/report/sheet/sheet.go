@@ -4,7 +4,6 @@
 package sheet
 
 import (
-	"encoding/csv"
 	"io"
 	"regexp"
 	"strings"
@@ -22,13 +21,41 @@ func Write(w io.Writer, rows [][]string) error {
 
 // Append writes rows without a byte order mark: more rows of a file, or a file for programs.
 func Append(w io.Writer, rows ...[]string) error {
-	safe := make([][]string, len(rows))
-	for i, row := range rows {
-		for _, cell := range row {
-			safe[i] = append(safe[i], guard(cell))
+	var b strings.Builder
+	for _, row := range rows {
+		for i, cell := range row {
+			if i > 0 {
+				b.WriteByte(',')
+			}
+			b.WriteString(quote(guard(cell)))
 		}
+		b.WriteByte('\n')
 	}
-	return csv.NewWriter(w).WriteAll(safe)
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+// breaks are the characters, other than the comma, at which a spreadsheet may start a new cell.
+const breaks = ";\t\r\n"
+
+// quote puts a cell in quotation marks if it needs them. encoding/csv would not do so for a semicolon or a tab.
+func quote(cell string) string {
+	startsWithSpace := strings.IndexFunc(cell, unicode.IsSpace) == 0
+	if !startsWithSpace && !strings.ContainsAny(cell, `,"`+breaks) {
+		return cell
+	}
+	return `"` + strings.ReplaceAll(cell, `"`, `""`) + `"`
+}
+
+var afterBreak = regexp.MustCompile("[" + breaks + "][^" + breaks + "]*")
+
+// mapParts changes each part of a cell that follows a break. A spreadsheet that does not split at commas
+// overlooks the cell's quotation marks, and makes a cell of each such part.
+func mapParts(cell string, change func(string) string) string {
+	if !strings.ContainsAny(cell, breaks) {
+		return cell
+	}
+	return afterBreak.ReplaceAllStringFunc(cell, func(part string) string { return part[:1] + change(part[1:]) })
 }
 
 var negative = regexp.MustCompile(`^-\d+(\.\d+)?$`)
@@ -47,14 +74,29 @@ func guard(cell string) string {
 		}
 		return r
 	}, cell)
+	safe := mapParts(cell, func(part string) string {
+		if partIsFormula(part) {
+			return "'" + part
+		}
+		return part
+	})
 	if formula(cell) {
-		return "'" + cell
+		return "'" + safe
 	}
-	return cell
+	return safe
 }
 
-// Text returns a cell that has been read, without the apostrophe that Write puts before a formula.
+// partIsFormula skips quotation marks, which such a spreadsheet may take for those of the cell.
+func partIsFormula(part string) bool { return formula(strings.TrimLeft(part, `" `)) }
+
+// Text returns a cell that has been read, without the apostrophes that Write puts before formulas.
 func Text(cell string) string {
+	cell = mapParts(cell, func(part string) string {
+		if rest, ok := strings.CutPrefix(part, "'"); ok && partIsFormula(rest) {
+			return rest
+		}
+		return part
+	})
 	if rest, ok := strings.CutPrefix(cell, "'"); ok && formula(rest) {
 		return rest
 	}
