@@ -51,11 +51,24 @@ func Unlisted(s *model.Scenario) (all []Extra) {
 	for i := range s.Charter.Terms {
 		t := &s.Charter.Terms[i]
 		values := slices.DeleteFunc(declared(t), func(v terms.Value) bool { return slices.ContainsFunc(used[t.ID], v.Equal) })
-		if !named[t.ID] || len(values) > 0 {
+		if !named[t.ID] || len(values) > 0 || hasUnusedNumber(t, used[t.ID]) {
 			all = append(all, Extra{t, !named[t.ID], values})
 		}
 	}
 	return all
+}
+
+// hasUnusedNumber reports whether a term is a range with a number that is not among some values.
+func hasUnusedNumber(t *terms.Term, used []terms.Value) bool {
+	if t.Kind != terms.KindQuantity {
+		return false
+	}
+	for n := t.Min; n <= t.Max; n += max(t.Step, 1) { // it ends at the first gap
+		if !slices.ContainsFunc(used, terms.Quantity(n).Equal) {
+			return true
+		}
+	}
+	return false
 }
 
 // declared lists the values that stand in the declaration of a term.

@@ -66,7 +66,12 @@ Each directory contains the node's configuration, keys and certificate, the
 CA certificate, and the cluster's initial configuration (capitals, terms and
 rules). It also contains the plans, but no briefs, limits, points, script or
 comments; only DIR/scenario.yaml has the full scenario. The output lists the
-shared plans, and any other terms and values that all capitals can read.
+shared plans.
+
+If the file allows a value that no shared plan has, including a range of
+numbers, or a shared plan refers to a private draft, the command names them
+and creates nothing. Add --share-unlisted to let all capitals read them.
+Built-in scenarios and backups need no flag.
 
 The --hosts file has one line per capital:
 
@@ -74,7 +79,8 @@ The --hosts file has one line per capital:
 
 Exit status:
   0  the directories were created
-  2  invalid arguments or input file, or DIR already contains a cluster
+  2  invalid arguments or input file, --share-unlisted is needed, or DIR
+     already contains a cluster
   3  a technical failure`
 
 const leaderHelp = `Prints the id of the capital whose node is the Raft leader.

@@ -1,6 +1,8 @@
 package admincmd
 
 import (
+	"bytes"
+	"cmp"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -14,7 +16,9 @@ import (
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/mediation/tabled"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -28,6 +32,7 @@ func InitCommand(e *console.Env) *cli.Command {
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "hosts", Usage: "read the nodes' addresses from `FILE`", DefaultText: "all on this machine"},
 			&cli.StringFlag{Name: "o", Usage: "write to the new directory `DIR`"},
+			&cli.BoolFlag{Name: "share-unlisted", Usage: "let all capitals read values that no shared plan has, and private drafts that one refers to"},
 			launch.ChaosFlag(),
 		},
 		Action: func(c *cli.Context) error {
@@ -50,6 +55,11 @@ func InitCommand(e *console.Env) *cli.Command {
 			if err != nil {
 				return err
 			}
+			unlisted := unlistedText(agenda.Found(s.Scenario, s.Text))
+			isBuiltIn := bytes.Equal(s.Text, scenarios.BuiltIn(s.ID))
+			if unlisted != "" && !isBuiltIn && !c.Bool("share-unlisted") {
+				return console.Usagef(unlistedRefusal, s.File, unlisted)
+			}
 			made, plans, err := launch.Found(s, folder, places, c.Bool("chaos"))
 			if err != nil {
 				return err
@@ -70,7 +80,7 @@ func InitCommand(e *console.Env) *cli.Command {
 			return e.Print("Created %s with directories for %s\n\n%s\n%s\n"+
 				"%sKeep the directories private: they contain secret keys.\nKeep %s: you need it to issue new certificates.\n",
 				folder, text.Count(len(made.Configs), "capital"), directoryTable(made, folder), next,
-				sharedText(made, s.Scenario, plans), filepath.Join(folder, "ca"))
+				sharedText(made, plans, unlisted), filepath.Join(folder, "ca"))
 		},
 	}
 }
@@ -84,12 +94,12 @@ func directoryTable(made *host.Conference, folder string) string {
 }
 
 // sharedText says what the folders of the capitals tell of the file.
-func sharedText(made *host.Conference, s *model.Scenario, plans []string) (told string) {
+func sharedText(made *host.Conference, plans []string, unlisted string) (told string) {
 	if len(plans) > 0 {
 		told = "All capitals can read these plans, even if nobody proposes them: " + console.And(plans) + ".\n"
 	}
-	if !made.Charter.Rules().HasOpenAgenda() {
-		told += unlistedText(s)
+	if unlisted != "" {
+		told += "All capitals can also read:\n" + unlisted
 	}
 	if note := launch.RulesNote(made.Charter); note != "" {
 		told += note + "\n"
@@ -98,8 +108,24 @@ func sharedText(made *host.Conference, s *model.Scenario, plans []string) (told 
 	return told + "Do not share " + whole + ": it contains the full scenario.\n"
 }
 
-// unlistedText names what the charter of a fixed agenda tells beyond the listed plans, in a line for each term.
+const unlistedRefusal = `init: every capital could read these parts of %s, which may reveal a fallback or a red line:
+%sNothing was created. Do one of these:
+  - Remove them from the file, or put them in a plan without "working: true".
+  - For a term or value: remove the top-level "terms" key and use "format: 2", so that any value can be proposed.
+  - Add --share-unlisted to share them on purpose.`
+
+// unlistedText names what a capital's directory would tell beyond the openly shared plans, in a line for each plan and term.
 func unlistedText(s *model.Scenario) (lines string) {
+	for _, p := range agenda.Listed(s) {
+		if p.Working {
+			lines += "  the private draft " + text.OneLine(cmp.Or(p.Draft.Title, p.ID)) + ", to which a shared plan refers\n"
+		} else if heading := tabled.PrivateHeading(s, &p); heading != "" {
+			lines += "  the plan " + p.ID + ", because " + text.Quoted(text.OneLine(heading)) + " may be a column of limits or remarks\n"
+		}
+	}
+	if s.Charter.Rules().HasOpenAgenda() {
+		return lines
+	}
 	words := wording.WordsIn(s)
 	for _, x := range agenda.Unlisted(s) {
 		t := x.Term
@@ -118,9 +144,5 @@ func unlistedText(s *model.Scenario) (lines string) {
 		}
 		lines += "  " + text.OneLine(line) + "\n"
 	}
-	if lines == "" {
-		return ""
-	}
-	return "These terms and values are not in any listed plan, but all capitals can read them in the initial configuration:\n" + lines +
-		"If any are secret, such as a fallback or a red line, remove them from the file and create the cluster again.\n"
+	return lines
 }

@@ -42,7 +42,7 @@ func TestADeletedLockIsNoDeletedFolder(t *testing.T) {
 func TestAFolderThatOneMayNotReadIsNotEmpty(t *testing.T) {
 	t.Parallel()
 	w := harness.NewWorkplace(t, "north", "south")
-	harness.RunParley(t, 0, "init", w.Scenario, "-o", w.Path("talks"))
+	harness.RunParley(t, 0, "init", w.Scenario, "--share-unlisted", "-o", w.Path("talks"))
 	asStranger := strangerIn(w)
 	wantDenied := func(folder string, commands ...string) {
 		t.Helper()
@@ -56,7 +56,7 @@ func TestAFolderThatOneMayNotReadIsNotEmpty(t *testing.T) {
 		}
 	}
 	wantDenied("talks", "status --data talks", "up --data talks", "up faults.yaml --data talks", "up --fresh --data talks", "down --data talks",
-		"init faults.yaml -o talks", "restore a.backup --data talks", "restore talks --dry-run")
+		"init faults.yaml --share-unlisted -o talks", "restore a.backup --data talks", "restore talks --dry-run")
 	wantDenied("talks/south", "say hello --as south --data talks", "status --data talks/south")
 }
 
@@ -86,7 +86,7 @@ func TestAServiceFollowsItsLink(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	w := harness.NewWorkplace(t, "north")
-	harness.RunParley(t, 0, "init", w.Scenario, "-o", w.Path("v1"))
+	harness.RunParley(t, 0, "init", w.Scenario, "--share-unlisted", "-o", w.Path("v1"))
 	config, err := host.LoadConfig(w.Path("v1", "north", "config.json"))
 	w.Check(err)
 	config.Data = w.Path("data")
@@ -117,7 +117,7 @@ func TestAServiceFollowsItsLink(t *testing.T) {
 	harness.WaitUntil(w.T, "the node has the new certificate", func() bool { return m.Status().Capitals[0].Certificate != "" })
 
 	// Another founding has the same names, but its keys would shut the node out.
-	harness.RunParley(t, 0, "init", w.Scenario, "-o", w.Path("other"))
+	harness.RunParley(t, 0, "init", w.Scenario, "--share-unlisted", "-o", w.Path("other"))
 	deploy("other")
 	harness.WaitUntil(w.T, "the node says that it keeps its keys", logs("lacks this node's signing key"))
 	w.At("v3").Want(0, "say third")

@@ -132,7 +132,7 @@ func TestARealPartitionIsFound(t *testing.T) {
 func TestFaultsMustBeAllowed(t *testing.T) {
 	t.Parallel()
 	m, file := harness.NewLocalCluster(t, "north", "south", "isle")
-	harness.RunParley(t, 0, "init", file, "-o", m.Folder)
+	harness.RunParley(t, 0, "init", file, "--share-unlisted", "-o", m.Folder)
 	for _, command := range []string{"crash north", "restart", "isolate north", "cut north south", "partition north south,isle", "heal"} {
 		m.Want(2, command, "does not allow faults", `"chaos": true`)
 	}

@@ -134,7 +134,7 @@ func TestANodeByHandWhoseFolderIsReplaced(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
 	w := harness.NewWorkplace(t, "north")
-	harness.RunParley(t, 0, "init", w.Scenario, "-o", w.Path("talks"))
+	harness.RunParley(t, 0, "init", w.Scenario, "--share-unlisted", "-o", w.Path("talks"))
 	w.Copy("talks", "keys")
 	harness.StartParley(t, "node", "--config", w.Path("talks", "north", "config.json")).WaitFor("listening")
 	w.At("talks").Want(0, "say first")

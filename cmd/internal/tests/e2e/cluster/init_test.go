@@ -1,11 +1,13 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -18,21 +20,26 @@ import (
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
-// handedOut runs parley init, and returns what it prints and what North's folder has beside its keys and addresses.
+// handedOut runs parley init --share-unlisted, and returns what it prints and what North's folder has beside its keys and addresses.
 func handedOut(t *testing.T, file string) (told, folder string) {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "out")
 	var out strings.Builder
-	if commands.Run(t.Context(), []string{"parley", "init", file, "-o", dir}, nil, &out, &out) != 0 {
+	if commands.Run(t.Context(), []string{"parley", "init", file, "--share-unlisted", "-o", dir}, nil, &out, &out) != 0 {
 		t.Fatal(out.String())
 	}
+	return out.String(), folderOfNorth(t, dir)
+}
+
+func folderOfNorth(t *testing.T, dir string) (folder string) {
+	t.Helper()
 	names, _ := filepath.Glob(filepath.Join(dir, "north", "*.[jy]*"))
 	for _, name := range names {
 		content, _ := os.ReadFile(name)
 		folder += string(content)
 	}
 	harness.WantText(t, folder, `"procedures"`, "procedure")
-	return out.String(), folder
+	return folder
 }
 
 func fileWith(t *testing.T, name, content string) string {
@@ -41,6 +48,84 @@ func fileWith(t *testing.T, name, content string) string {
 		t.Fatal(err)
 	}
 	return file
+}
+
+// talksWithSecrets returns a random scenario. Its secrets, if it has any, are words with "zzq" and the number 7319.
+func talksWithSecrets(r *rand.Rand) (text string, mustPass bool) {
+	var terms, shared, limits, private []string
+	isOpen := r.IntN(3) == 0
+	mustPass = true
+	for i := range 1 + r.IntN(3) {
+		id, kind := fmt.Sprint("term", i), r.IntN(7)
+		definition, value := "{choice: [low, high]}", "low"
+		switch kind {
+		case 0:
+			definition = "{choice: [low, high, zzq]}"
+			limits = append(limits, "{"+id+": zzq}")
+			if isOpen { // a limit can name only a value that some plan has
+				private = append(private, id+": zzq")
+			}
+		case 1:
+			definition = "{choice: [low, high, zzq]}"
+			private = append(private, id+": zzq")
+		case 2:
+			definition, value = "{quantity: 0..7319}", "20"
+		case 3:
+			terms, private = append(terms, "zzq"+id+": {flag: true}"), append(private, "zzq"+id+": true")
+		}
+		mustPass = mustPass && (isOpen || kind > 3)
+		terms, shared = append(terms, id+": "+definition), append(shared, id+": "+value)
+	}
+	requires := ""
+	if r.IntN(5) == 0 {
+		requires, mustPass = ", requires: {plan: idea, is: adopted}", false
+	}
+	list := func(items []string) string { return strings.Join(items, ", ") }
+	text = "format: 2\ncapitals: {north: {}, isle: {}, south: {policy: {red_lines: [" + list(limits) + "]}}}\n" +
+		"procedure: {rule: unanimous, window: 5d}\nplans:\n" +
+		"  first: {terms: {" + list(shared) + "}" + requires + "}\n" +
+		"  second: {terms: {" + strings.ReplaceAll(list(shared), "low", "high") + "}}\n" +
+		"  idea: {title: Zzq idea, working: true, terms: {" + cmp.Or(list(private), shared[0]) + "}}\n"
+	if !isOpen {
+		text += "terms: {" + list(terms) + "}\n"
+	}
+	return text, mustPass
+}
+
+func TestInitHandsOutNoSecretByDefault(t *testing.T) {
+	t.Parallel()
+	secret := regexp.MustCompile(`(?i)zzq|\b7,?319\b`)
+	for _, seed := range depth.Seeds(uint64(200)) {
+		text, mustPass := talksWithSecrets(rand.New(rand.NewPCG(seed, 2)))
+		dir := filepath.Join(t.TempDir(), "out")
+		got := harness.RunInProcess(t, "init", fileWith(t, "t.yaml", text), "-o", dir)
+		if got.Status == 0 {
+			if found := secret.FindString(folderOfNorth(t, dir)); found != "" {
+				t.Errorf("seed %d: North's directory has %q of\n%s", seed, found, text)
+			}
+			continue
+		}
+		_, err := os.Stat(dir)
+		isExplained := secret.MatchString(got.Stderr) && strings.Contains(got.Stderr, "--share-unlisted")
+		if mustPass || got.Status != 2 || err == nil || !isExplained {
+			t.Errorf("seed %d: status %d, directory created: %t\n%s\n%s", seed, got.Status, err == nil, got.Stderr, text)
+		}
+	}
+}
+
+func TestInitRefusesALimitOfAnImportedSheet(t *testing.T) {
+	t.Parallel()
+	for sheet, want := range map[string]string{
+		"Term,Value,Draft (by the mediator),North,South\nBuffer,Twenty km,x,,\n,Five km,,accepts,\n":     "Buffer: Five km",
+		"Term,Value,North red line (by the mediator),North,South\nBuffer,Twenty km,x,,\n":                "North red line",
+		"Term,Value,A (by North),B (by South),North,South\nBuffer,10 to 20 km,10,20,,\nAid,Open,x,x,,\n": "from 10 km to 20 km",
+	} {
+		file := filepath.Join(t.TempDir(), "t.yaml")
+		harness.RunParley(t, 0, "import", fileWith(t, "t.csv", sheet), "--column", "C=draft", "-o", file)
+		if got := harness.RunInProcess(t, "init", file, "-o", file+".d"); got.Status != 2 || !strings.Contains(got.Stderr, want) {
+			t.Errorf("status %d, want a refusal that names %q:\n%s", got.Status, want, got.Stderr)
+		}
+	}
 }
 
 // What a party's version keeps back is not in its folder either, unless init has named it.

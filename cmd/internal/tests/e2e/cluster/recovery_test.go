@@ -194,7 +194,7 @@ func TestNothingGoodIsReplacedSilently(t *testing.T) {
 
 	// A new cluster has other keys.
 	fresh := filepath.Join(t.TempDir(), "fresh")
-	harness.RunInProcess(t, "init", harness.Talks, "-o", fresh)
+	harness.RunInProcess(t, "init", harness.Talks, "--share-unlisted", "-o", fresh)
 	for _, flag := range []string{"--dry-run", "--json"} {
 		harness.WantText(t, m.Do(2, "restore", early, "--data", fresh, flag).Stderr, "do not have the signing keys that belong to the record: kyiv, london, moscow")
 	}

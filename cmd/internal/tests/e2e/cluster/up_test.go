@@ -272,7 +272,7 @@ func TestUpWithFullLogsAndBusyPorts(t *testing.T) {
 	t.Parallel()
 	skipVariant(t)
 	folder := filepath.Join(t.TempDir(), "talks")
-	harness.RunParley(t, 0, "init", harness.Talks, "-o", folder)
+	harness.RunParley(t, 0, "init", harness.Talks, "--share-unlisted", "-o", folder)
 	c, _ := openCluster(t, folder)
 	kyiv, moscow := c.Configs[0], c.Configs[2]
 	log := filepath.Join(kyiv.Folder(), host.LogFile)
@@ -415,7 +415,7 @@ func TestUpInMemory(t *testing.T) {
 func TestUpAndNodeErrors(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "talks")
-	harness.RunParley(t, 0, "init", harness.Talks, "-o", folder)
+	harness.RunParley(t, 0, "init", harness.Talks, "--share-unlisted", "-o", folder)
 	if _, stderr := harness.RunParley(t, 2, "up", "one-month-truce", "--data", folder); !strings.Contains(stderr, "contains the cluster talks") {
 		t.Errorf("parley up one-month-truce in the folder of the cluster talks: got %s, want an error that names talks", stderr)
 	}
@@ -451,7 +451,7 @@ func TestUpAndNodeErrors(t *testing.T) {
 func TestNodeAlone(t *testing.T) {
 	t.Parallel()
 	folder := filepath.Join(t.TempDir(), "talks")
-	harness.RunParley(t, 0, "init", harness.Talks, "-o", folder)
+	harness.RunParley(t, 0, "init", harness.Talks, "--share-unlisted", "-o", folder)
 	cmd := harness.ParleyCommand(t, ".", "node", "--config", filepath.Join(folder, "kyiv", "config.json"), "--with-parent", "--log-format", "json", "--page")
 	stdin, err := cmd.StdinPipe()
 	if err != nil {

@@ -54,14 +54,14 @@ func TestVerifySaysWhatKeysProve(t *testing.T) {
 	expect(0, []string{"record", forged, "--from", "8", "--json"}, `"given_by":{"capitals":["north"]}`)
 
 	data := filepath.Join(t.TempDir(), "talks")
-	expect(0, []string{"init", file("talks.yaml"), "-o", data})
+	expect(0, []string{"init", file("talks.yaml"), "--share-unlisted", "-o", data})
 	expect(2, []string{"restore", jump, "--data", data, "--force"}, "move 4 is unsigned")
 	expect(0, []string{"restore", file("true.backup"), "--data", data, "--force"})
 	expect(0, []string{"verify", file("true.backup"), "--data", data, "--as", "south"}, "matches south's record")
 	expect(1, []string{"verify", forged, "--data", data, "--as", "south"}, "move 7 readmits South", "ends at move 4")
 
 	other := filepath.Join(t.TempDir(), "talks") // South was made to restore the copy
-	expect(0, []string{"init", file("talks.yaml"), "-o", other})
+	expect(0, []string{"init", file("talks.yaml"), "--share-unlisted", "-o", other})
 	expect(0, []string{"restore", forged, "--data", other, "--force"})
 	expect(1, []string{"verify", forged, "--data", other, "--as", "south"}, "This key is not in south's directory")
 
