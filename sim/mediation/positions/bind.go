@@ -74,6 +74,10 @@ func (s *Sheet) Bind(old *Sheet, taken IDs, answers []string) ([]Question, error
 	}
 	s.name(taken)
 	b.keepCells()
+	if b.keepProposed(); b.wrong != nil {
+		return nil, b.wrong
+	}
+	b.Notes = append(b.Notes, s.howToPropose()...)
 	b.noteKept()
 	b.noteOldIDs()
 	return nil, nil
@@ -130,8 +134,10 @@ func (b *binder) column(p *Party, isOld bool) string {
 			if !isOld {
 				a = now
 			}
+			cells := slices.Clone(p.Cells[a])
+			setEdges(cells, nil) // "> 10" and ">= 11" are the same limit
 			for _, list := range Lists {
-				for _, item := range a.Items(list, p.Cells[a]) {
+				for _, item := range a.Items(list, cells) {
 					all = append(all, fmt.Sprint(list, item))
 				}
 			}

@@ -160,8 +160,6 @@ func (b *binder) bindRange(a, old *Article) {
 	if old.stepless && a.stepless && a.Step < old.Step {
 		old.takeStep(a.Step)
 	}
-	a.edges = slices.Concat(a.edges, old.edges) // a limit that has not moved is written as it was
-	old.edges = a.edges
 	if a.Unit = cmp.Or(a.Unit, old.Unit); old.stepless && a.Step > old.Step && a.Step%old.Step == 0 && a.Step <= terms.One {
 		b.refine(a, old)
 	}

@@ -46,6 +46,29 @@ func boundsIn(s stance, number func(string) (terms.Number, error)) (all []bound,
 
 func (b bound) isInclusive() bool { return b.op == terms.OpAtLeast || b.op == terms.OpAtMost }
 
+// edge returns the comparison that the numbers meet which a bound marks. Those of "max 10" are "> 10".
+func (b bound) edge() edge {
+	if b.word != "" {
+		return edge{b.op, b.n}
+	}
+	opposite := map[terms.Op]terms.Op{terms.OpAtMost: terms.OpMore, terms.OpLess: terms.OpAtLeast, terms.OpAtLeast: terms.OpLess, terms.OpMore: terms.OpAtMost}
+	return edge{opposite[b.op], b.n}
+}
+
+// edgesOf returns the bounds that a party names in a range. A row that was added later has none.
+func edgesOf(cells []Cell) []edge {
+	if i := slices.IndexFunc(cells, func(c Cell) bool { return c.edges != nil }); i >= 0 {
+		return slices.Clip(cells[i].edges)
+	}
+	return nil
+}
+
+func setEdges(cells []Cell, edges []edge) {
+	for i := range cells {
+		cells[i].edges = edges
+	}
+}
+
 // holds reports whether a number meets the comparison.
 func (b bound) holds(n terms.Number) bool {
 	test := terms.Test{Op: b.op, Values: []terms.Value{terms.Quantity(b.n)}}
@@ -101,6 +124,7 @@ func (x *partyReader) apply(a *Article, b bound) {
 	if b.needs && slices.ContainsFunc(cells, func(c Cell) bool { return c.Needs != 0 }) {
 		x.mistake(b.row, x.column, "%s has another need in %s. Keep one, or write both ends in one cell, as in: min 5, max 20.", x.p.Name, a.name())
 	}
+	setEdges(cells, append(edgesOf(cells), b.edge()))
 	for i, row := range a.Rows {
 		switch c := &cells[i]; {
 		case b.holds(row.From) == (b.word == ""):

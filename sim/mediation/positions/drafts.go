@@ -70,21 +70,47 @@ func (r *reader) readNumber(a *Article, row Row, column int) terms.Number {
 	return row.From
 }
 
-// heading returns the title of a draft, with its author. A title that would make it private is quoted.
+// heading returns the title of a draft, with its proposer or a private label. A title that would make it private is quoted.
 func (d *Draft) heading() string {
-	title, label := d.Title, ""
-	if saysPrivate(d.Title) {
-		title, label = inQuotes(d.Title), " (by the mediator)"
+	title := d.Title
+	if saysPrivate(title) {
+		title = inQuotes(title)
 	}
 	switch {
 	case d.Working && d.By != nil:
-		label = " (assumed for " + d.By.Name + ")"
+		return title + " (assumed for " + d.By.Name + ")"
 	case d.Working:
-		label = working
+		return title + working
 	case d.By != nil:
-		label = " (by " + d.By.Name + ")"
+		return title + " (by " + d.By.Name + ")"
 	}
-	return title + label
+	return title + " (by " + cmp.Or(d.jointly, "the mediator") + ")"
+}
+
+// partyNamed returns a party of the sheet or of the scenario into which it returns, or nil.
+func (r *reader) partyNamed(name string) *Party {
+	named := func(p *Party) bool { return bare(p.Name) == bare(name) }
+	return cmp.Or(first(r.Parties, named), first(cmp.Or(r.Into, &Sheet{}).Parties, named))
+}
+
+var nameGap = grid.Pattern(`(?i),? and |, | ?[&/] ?`)
+
+// namesProposer reports whether a heading has "(by …)" with a party or the mediator, alone or among others.
+// "(by Friday)" names none.
+func (r *reader) namesProposer(heading string) bool {
+	by := author().FindStringSubmatch(heading)
+	if by == nil {
+		return false
+	}
+	isKnown := func(name string) bool { return isMediator(name) || r.partyNamed(name) != nil }
+	return isKnown(by[2]) || slices.ContainsFunc(nameGap().Split(by[2], -1), isKnown) || r.exportedAs(heading) != nil
+}
+
+// exportedAs returns the scenario's plan that an export gives some heading, if it is proposed and no single party's.
+func (r *reader) exportedAs(heading string) *Draft {
+	return first(cmp.Or(r.Into, &Sheet{}).Drafts, func(old *Draft) bool {
+		return !old.Working && old.By == nil && key(old.heading()) == key(heading)
+	})
 }
 
 // oldDraft returns the draft with some title in the scenario into which the sheet returns, or nil.
@@ -120,54 +146,88 @@ func (r *reader) privateTitle(c *Column) string {
 }
 
 // findAuthor reads "(by North)", "(assumed for North)" or a private label in the heading of a draft, and
-// says what the column holds. Among positions in words, a draft without an author is nobody's.
+// says what the column holds. A draft without a proposer is private, unless [binder.keepProposed] finds it proposed.
 func (r *reader) findAuthor(c *Column, d *Draft) {
-	into := cmp.Or(r.Into, &Sheet{})
-	party := func(name string) *Party {
-		named := func(p *Party) bool { return bare(p.Name) == bare(name) }
-		return cmp.Or(first(r.Parties, named), first(into.Parties, named))
-	}
 	by, assumed := author().FindStringSubmatch(c.Heading), assumedFor().FindStringSubmatch(c.Heading)
-	switch {
+	switch exported := r.exportedAs(c.Heading); {
 	case c.isPrivate(): // this overrules an author
 		d.Title, d.Working, d.isPrivate = r.privateTitle(c), true, true
 		if !strings.HasSuffix(c.Heading, working) {
 			r.note("%s is kept private, as its heading says, so no party’s copy shows it.", grid.Quoted(d.Title))
 		}
-	case r.oldDraft(c.Heading) != nil:
-		d.isUnsaid, d.Working = true, r.oldDraft(c.Heading).Working
-		if d.Working {
-			c.Doubt = "It stays private until its heading says who proposed it: (by …)."
-		}
+	case exported != nil:
+		d.Title = exported.Title
+	case r.oldDraft(c.Heading) != nil, by == nil && assumed == nil:
+		d.isUnsaid, d.Working = true, true
 	case assumed != nil:
-		d.Title, d.By, d.Working = cmp.Or(unquoted(assumed[1]), c.Heading), party(assumed[2]), true
-	case by == nil:
-		d.isUnsaid, d.Working = true, r.inWords
-	case party(by[2]) != nil:
-		d.By = party(by[2])
+		d.Title, d.By, d.Working = cmp.Or(unquoted(assumed[1]), c.Heading), r.partyNamed(assumed[2]), true
+	case r.partyNamed(by[2]) != nil:
+		d.By = r.partyNamed(by[2])
 		d.Title = unquoted(by[1])
 		if d.Title == "" || bare(d.Title) == bare(d.By.Name) {
 			d.Title = paperOf(d.By)
 		}
 	case isMediator(by[2]):
 		d.Title = cmp.Or(unquoted(by[1]), c.Heading)
-	case r.oldDraft(unquoted(by[1])) != nil:
-		d.Title, d.isUnsaid, d.Working = unquoted(by[1]), true, r.oldDraft(unquoted(by[1])).Working
-		c.Doubt = fmt.Sprintf("No party is called %s, so its author stays as it is.", grid.Quoted(by[2]))
-	default:
+	case r.namesProposer(c.Heading):
+		d.Title = cmp.Or(unquoted(by[1]), c.Heading)
 		c.Doubt = fmt.Sprintf("No party is called %s, so the plan is not attributed to any party.", grid.Quoted(by[2]))
+	default:
+		d.isUnsaid, d.Working = true, true
+		if r.oldDraft(unquoted(by[1])) != nil {
+			d.Title = unquoted(by[1])
+		}
+		c.Doubt = fmt.Sprintf("No party is called %s.", grid.Quoted(by[2]))
 	}
+	d.column = c
+	r.describe(d)
+}
+
+// describe says what the column of a draft holds.
+func (s *Sheet) describe(d *Draft) {
+	holds := "a draft"
 	switch {
 	case d.Working && d.By != nil:
-		c.Says = "the assumed position of " + d.By.Name
+		holds = "the assumed position of " + d.By.Name
 	case d.Working:
-		c.Says = "a private draft"
+		holds = "a private draft"
 	case d.By != nil:
-		c.Says = "a plan proposed by " + d.By.Name
-	default:
-		c.Says = "a draft"
+		holds = "a plan proposed by " + d.By.Name
 	}
-	c.Says += r.gaps(d, " that leaves out ")
+	d.column.Says = holds + s.gaps(d, " that leaves out ")
+}
+
+// howToPropose returns a note on the drafts that are private only because their headings name no proposer, or nil.
+func (s *Sheet) howToPropose() []string {
+	var titles []string
+	for _, d := range s.Drafts {
+		if d.isUnsaid && d.Working {
+			titles = append(titles, grid.Quoted(d.Title))
+		}
+	}
+	if titles == nil {
+		return nil
+	}
+	return []string{"No proposer is named for " + text.Join(titles, "and") + ". " +
+		"To propose a private draft, write (by the mediator) or (by PARTY) after its name."}
+}
+
+// keepProposed lets a proposed plan stay so if its heading names no proposer. Other values in such a column
+// may be a private idea, so they are a mistake.
+func (b *binder) keepProposed() {
+	for _, d := range b.Drafts {
+		old := b.old.Draft(d.ID)
+		if !d.isUnsaid || old == nil || old.Working {
+			continue
+		}
+		d.Working = false
+		b.describe(d)
+		if a := first(b.Articles, func(a *Article) bool { return d.Value(a) != old.Value(b.was[a]) }); a != nil {
+			b.wrong = append(b.wrong, fmt.Sprintf("%s changes %s in a proposed plan, but names no proposer. "+
+				"If the change was proposed, write the heading %s. To try it out as a private draft, add a column with another title.",
+				grid.Quoted(d.column.Heading), a.name(), inQuotes(old.heading())))
+		}
+	}
 }
 
 // Changes says how a draft differs from the scenario's in who has tabled it. A heading that is silent changes nothing.
@@ -179,15 +239,15 @@ func (d *Draft) Changes(old *Draft) (tabled, untabled bool) {
 }
 
 // gaps names the articles that a draft leaves out, after some words.
-func (r *reader) gaps(d *Draft, words string) string {
+func (s *Sheet) gaps(d *Draft, words string) string {
 	const mostNamed = 40
 	var names []string
-	for _, a := range r.Articles {
+	for _, a := range s.Articles {
 		if !d.has(a) && len(names) < mostNamed {
 			names = append(names, a.name())
 		}
 	}
-	if more := len(r.Articles) - len(d.Choices) - len(names); more > 0 {
+	if more := len(s.Articles) - len(d.Choices) - len(names); more > 0 {
 		names = append(names, fmt.Sprint(more, " more"))
 	}
 	if len(names) == 0 {

@@ -91,6 +91,7 @@ func (k *keeper) keepParty() {
 		cells := k.p.Cells[a]
 		hasNeed := needOf(cells) != 0 || a.isRange() && slices.ContainsFunc(cells, Cell.IsLimit)
 		standing := k.standing(a, old)
+		edges := slices.Concat(edgesOf(cells), edgesOf(k.old.Cells[old])) // a limit that has not moved is written as it was
 		for i, row := range a.Rows {
 			j := oldRow(old, row)
 			switch {
@@ -103,6 +104,7 @@ func (k *keeper) keepParty() {
 				k.keepUnshown(&cells[i], k.old.Cells[old][j])
 			}
 		}
+		setEdges(cells, edges)
 	}
 	if k.doubted {
 		k.Notes = append(k.Notes, fmt.Sprintf("The unsure limits of %s stay unsure, because a sheet for one party does not show which they are.", k.p.Name))

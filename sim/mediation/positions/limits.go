@@ -74,16 +74,24 @@ func (a *Article) among(rows []Row) []string {
 	return []string{"{" + a.ID + ": [" + strings.Join(values, ", ") + "]}"}
 }
 
+var signs = map[terms.Op]string{terms.OpLess: "<", terms.OpAtMost: "<=", terms.OpMore: ">", terms.OpAtLeast: ">="}
+
 // within writes the test that a range is within a stretch. A mapping has each key once, so the
-// second comparison stands under the key "term".
-func (a *Article) within(row Row) string {
-	from, to := fmt.Sprintf(`%s: ">= %s"`, a.ID, scenarios.WriteNumber(row.From)), fmt.Sprintf(`%s: "<= %s"`, a.ID, scenarios.WriteNumber(row.To))
-	if below := row.From - a.Step; slices.Contains(a.edges, edge{terms.OpMore, below}) { // her 50, and not 51
-		from = fmt.Sprintf(`%s: "> %s"`, a.ID, scenarios.WriteNumber(below))
+// second comparison stands under the key "term". An end keeps the party's own bound: "> 10" and ">= 20" are
+// the same in steps of 10, but not after a later sheet has brought finer steps.
+func (a *Article) within(row Row, cells []Cell) string {
+	lower, upper := edge{terms.OpAtLeast, row.From}, edge{terms.OpAtMost, row.To}
+	for _, e := range slices.Backward(edgesOf(cells)) { // the first one wins
+		b := bound{op: e.op, n: e.n}
+		if b.holds(row.From) && !b.holds(row.From-a.Step) {
+			lower = e
+		}
+		if b.holds(row.To) && !b.holds(row.To+a.Step) {
+			upper = e
+		}
 	}
-	if above := row.To + a.Step; slices.Contains(a.edges, edge{terms.OpLess, above}) {
-		to = fmt.Sprintf(`%s: "< %s"`, a.ID, scenarios.WriteNumber(above))
-	}
+	write := func(e edge) string { return fmt.Sprintf(`%s: "%s %s"`, a.ID, signs[e.op], scenarios.WriteNumber(e.n)) }
+	from, to := write(lower), write(upper)
 	switch {
 	case row.To == a.Max:
 		return "{" + from + "}"
@@ -126,7 +134,7 @@ func (a *Article) Items(list List, cells []Cell) (all []string) {
 		if list.Key == "accepts" && row.From != a.Min && row.To != a.Max {
 			all = append(all, a.among(a.listed(row))...) // each test there counts on its own, so two cannot enclose a stretch
 		} else {
-			all = append(all, a.within(row))
+			all = append(all, a.within(row, cells))
 		}
 	}
 	return all
@@ -160,7 +168,7 @@ func (a *Article) needs(cells []Cell) ([]string, error) {
 	switch {
 	case !a.isRange() || len(rows) == 0:
 	case len(rows) == 1:
-		return []string{a.within(rows[0])}, nil
+		return []string{a.within(rows[0], cells)}, nil
 	case (rows[len(rows)-1].To-rows[0].From)/a.Step > mostListed:
 		return nil, fmt.Errorf("needs intervals of %s that are not next to each other. "+
 			"Write “refuses” in the other rows instead", a.name())

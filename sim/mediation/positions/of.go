@@ -48,6 +48,9 @@ func sheetOf(s *model.Scenario, isVersion bool) *Sheet {
 		d := &Draft{ID: plan.ID, Title: text.OneLine(w.Title(plan.ID)), Working: plan.Working, Choices: map[*Article]Choice{}}
 		if i := Proposal(s, d.ID); i >= 0 && (!d.Working || !s.Script[i].Move.NoConsent) {
 			d.By = first(sh.Parties, func(p *Party) bool { return !p.noVote && slices.Equal(s.Script[i].By, []string{p.ID}) })
+			if by := s.Script[i].By; len(by) > 1 {
+				d.jointly = text.OneLine(text.Join(terse.Each(by, w.Name), "and"))
+			}
 		}
 		sh.Drafts = append(sh.Drafts, d)
 	}
@@ -187,6 +190,24 @@ func (sh *Sheet) add(s *model.Scenario, w wording.Words, t *terms.Term, tests []
 			p.Cells[a] = append(p.Cells[a], cellOf(own[p], x))
 		}
 	}
+	if !a.isRange() {
+		return
+	}
+	for _, p := range sh.Parties {
+		if policy := feasible.PartyOf(s, p.ID).Policy; policy != nil {
+			setEdges(p.Cells[a], edgesIn(policy, t.ID))
+		}
+	}
+}
+
+// edgesIn returns the comparisons that a policy makes on a term.
+func edgesIn(p *model.Policy, term string) (edges []edge) {
+	for _, test := range slices.Concat(slices.Concat(p.RedLines, p.Needs, p.Accepts)...) {
+		if test.Term == term && signs[test.Op] != "" {
+			edges = append(edges, edge{test.Op, test.Values[0].Quantity})
+		}
+	}
+	return edges
 }
 
 // cellOf returns what a party makes of a value. own has only what is about its term, and can be nil.

@@ -77,7 +77,7 @@ type Article struct {
 	stepless   bool            // the scenario has no step, so Step is the finest that its numbers need
 	labels     map[string]bool // see hasLabel
 	number     string          // from a column such as "No."
-	edges      []edge          // the bounds that its limits name: see within
+	edges      []edge          // the bounds that the scenario names: see takeStep
 	values     wordValues
 	sheetRows  []int // the rows of the table from which it was read
 	isMarked   bool  // it is a row of marks for and against
@@ -110,6 +110,8 @@ type Draft struct {
 	isAssumed bool                // it is made of a party's column in words
 	isUnsaid  bool                // its heading does not say whether somebody has tabled it
 	isPrivate bool                // its heading makes it private
+	jointly   string              // the names of its proposers, if it has several
+	column    *Column             // from which it was read
 }
 
 // Choice is a row of an article and, in a range, the number.
@@ -134,6 +136,7 @@ type Cell struct {
 	Accepts, Scored bool
 	Points          terms.Number
 	trades          []trade // it takes the value only with each of these
+	edges           []edge  // the bounds that the party itself names in the range: see within
 }
 
 // IsLimit reports whether the party refuses or needs the value.

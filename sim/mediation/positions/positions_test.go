@@ -94,7 +94,7 @@ func TestWrite(t *testing.T) {
 func TestMistakes(t *testing.T) {
 	csv := file(t, "positions.csv")
 	for _, c := range [][3]string{
-		{"Joint patrols,x,,", "Joint patrols,x,x,", "D9: Second draft has two values for term 3. Keep one x."},
+		{"Joint patrols,x,,", "Joint patrols,x,x,", "D9: Second draft (by the mediator) has two values for term 3. Keep one x."},
 		{"\n3. Monitors,None,,,10,0,refuses", "\n\n3. Monitors,None,,,10,0,refuzes", "G8: Cestra has “refuzes”. Write “refuses”, “needs”"},
 		{"0 to 9 km,5,", "0 to 9 km,x,", "C4: Term 2 is a range. In place of the x, write the number"},
 		{"0 to 9 km,5,", "0 to 9 km,12,", "C4: 12 is not in “0 to 9 km”."},
@@ -106,7 +106,7 @@ func TestMistakes(t *testing.T) {
 		{",Aid only", ",closed", "B13: “closed” is in row 12, too."},
 		{"Borvia,Cestra", "Borvia,", "G1: This column has no heading"},
 		{"Borvia,Cestra", "Borvia,borvia", "G1: Column F is also called “borvia”."},
-		{"Closed,,,", "Closed,refuses,,", "C12: First draft has an x, so it is a draft"},
+		{"Closed,,,", "Closed,refuses,,", "C12: First draft (by the mediator) has an x, so it is a draft"},
 		{csv, "hello", "A1: No heading row found."},
 	} {
 		if _, err := sheetOf(strings.Replace(csv, c[0], c[1], 1)); err == nil || !strings.HasPrefix(err.Error(), c[2]) || strings.Contains(err.Error(), "\n") {

@@ -21,7 +21,7 @@ func (x *wordReader) isTabled(h *holder) bool {
 		return false
 	}
 	isOldPaper := func(d *Draft) bool { return !d.Working && key(d.Title) == key(h.column.Heading) }
-	return author().MatchString(h.column.Heading) || x.Into != nil && slices.ContainsFunc(x.Into.Drafts, isOldPaper)
+	return h.party != nil || x.namesProposer(h.column.Heading) || x.Into != nil && slices.ContainsFunc(x.Into.Drafts, isOldPaper)
 }
 
 // readerOf returns the party whose version shows a holder's column, or nil.

@@ -290,8 +290,6 @@ func (x *wordReader) readFallback(a *Article, p *Party, l limitCell, f figure, l
 func (x *wordReader) applyFigure(a *Article, p *Party, row int, c *Column, f figure, limit Limit) []bound {
 	for i, b := range f.bounds {
 		f.bounds[i].unsure = b.unsure || limit == Unsure
-		beyond := map[terms.Op]terms.Op{terms.OpAtMost: terms.OpMore, terms.OpAtLeast: terms.OpLess}[b.op]
-		a.edges = append(a.edges, edge{cmp.Or(beyond, b.op), b.n})
 	}
 	(&partyReader{reader: x.reader, p: p, column: c.at}).applyAll(a, row, f.bounds, false)
 	return f.bounds

@@ -105,7 +105,7 @@ var usualNotes = strings.NewReplacer(
 	"All parties must accept within 15 days.", "#15d",
 	"A mediator proposes each draft on the first day, and does not vote.", "#mediator",
 	"Each party proposes its own paper on the first day. A mediator proposes any other draft, and does not vote.", "#papers",
-	"The parties’ redacted copies therefore show ", "#shows ", ". If nobody has proposed a draft, write (private draft) after its name.", "",
+	"No proposer is named for ", "#private ", ". To propose a private draft, write (by the mediator) or (by PARTY) after its name.", "",
 	"The sheet has no draft, so a private draft was added. It sets each term to yes, the lowest number, or the first value alphabetically.", "#alphabet",
 	"Your briefing quotes ", "#quotes ", " that Parley could not read.", "",
 	"Marks were read as yes or no, in ", "#marks in ",

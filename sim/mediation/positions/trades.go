@@ -85,6 +85,7 @@ func (a *Article) Trades(list List, cells []Cell) (all []string) {
 			}
 			if marked[test] == nil {
 				marked[test], tests = make([]Cell, len(cells)), append(tests, test)
+				setEdges(marked[test], edgesOf(cells))
 			}
 			marked[test][i].Refuses = limit
 		}

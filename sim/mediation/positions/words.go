@@ -47,7 +47,7 @@ var (
 		`date|deadline|updated|owner|category|section|chapter|theme|topic|ref\.?|reference|page|evidence|rationale|reason|description|explanation)` +
 		`(?: points| score| level)?(?: ?[(（].*[)）])?`)
 
-	author     = grid.Pattern(`(?i)^(.*?) ?[(（]by (.+)[)）]$`) // for a heading as it is written
+	author     = grid.Pattern(`(?i)^(.*[^ ]|) ?[(（]by (.+)[)）]$`) // for a heading as it is written
 	assumedFor = grid.Pattern(`(?i)^(.*?) ?[(（]assumed for (.+)[)）]$`)
 )
 

@@ -18,7 +18,7 @@ func TestWords(t *testing.T) {
 		{value, "North: policy: unsure: red_lines: - {aid: now}\n", "refuses?|refuses (?)|refuses؟"},
 		{value, "nothing is recorded: C2.", "?|??|n/a|NA|n.a.|TBD|tbc|unknown|unclear|not known|no view|no stated position|flexible|undecided|not mentioned|neutral"},
 		{value, "North = silent party", "-|–|—"},
-		{"Article,Value,Geneva,North\nAid,Now,WORD,\n,Later,,\n", "geneva: title: Geneva terms: aid: now\n", "x|X|х|χ|✓|✔|☑|☒|✅|√|×|TRUE"},
+		{"Article,Value,Geneva,North\nAid,Now,WORD,\n,Later,,\n", "geneva: title: Geneva working: true terms: aid: now\n", "x|X|х|χ|✓|✔|☑|☒|✅|√|×|TRUE"},
 		{mark, "North: policy: accepts:", "✓|✔️|👍|🟢|+|for*|in favour|pro|strongly agree|tends to support|backs|approves|dafür|pour|за|yes|y|true|ja|oui|sí|да"},
 		{mark, "North: policy: red_lines:", "✗|✘|×|❌|👎|🔴|contra|disagrees|mostly opposed|not in favor|does not support|nay|dagegen|contre|против|no|n|false|nein|нет"},
 		{mark, "and neutral (“", "~|±|○|🟡|o|Neutral|neither|abstained|absent|did not vote|Enthaltung"},

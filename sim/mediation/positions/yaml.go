@@ -23,10 +23,7 @@ func (s *Sheet) Scenario(name string) (file string, defaults []string) {
 		proposes = "each draft that no party has proposed"
 		defaults[0] = "Each party proposes its own paper on the first day. A mediator proposes any other draft, and does not vote."
 	}
-	if d := first(s.Drafts, func(d *Draft) bool { return d.isUnsaid && !d.Working }); d != nil {
-		defaults = slices.Insert(defaults, 1, fmt.Sprintf("The parties’ redacted copies therefore show %s. "+
-			"If nobody has proposed a draft, write (private draft) after its name.", text.Quoted(d.Title)))
-	}
+	defaults = slices.Insert(defaults, 1, s.howToPropose()...)
 	drafts := s.Drafts
 	if len(drafts) == 0 {
 		drafts = []*Draft{s.firstDraft(ids)}

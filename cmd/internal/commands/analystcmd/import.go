@@ -31,6 +31,9 @@ SHEET is a .csv, .tsv or .xlsx file in one of these layouts:
 In the last three, a position is free text, or a mark for or against. For a
 sample sheet, run "parley export points-28 -o positions.xlsx".
 
+A plan is a private draft unless its heading names a proposer, as in
+"First draft (by North)" or "First draft (by the mediator)".
+
 DOMAIN is the domain's directory. If that contains several domains, specify
 one domain's file, and Parley reads its profiles from the same directory. Use
 --profile to import only some of them.

@@ -59,7 +59,7 @@ script:
 `
 
 const unlistedSheet = `Lake talks ($title)
-Article,Value,Draft,North,South
+Article,Value,Draft (by the mediator),North,South
 Buffer,$low to $high km,20,min 15,max $limit
 Port,Open,x,,
 ,Shut,,,

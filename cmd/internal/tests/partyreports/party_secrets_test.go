@@ -203,7 +203,7 @@ script:
 }
 
 func TestVersionHasNoRemarkThatWasCut(t *testing.T) {
-	const sheet = "Article,Value,Draft,North,South,Isle\n1. Data%s,Monthly%s,x,needs,,\n,Daily,,,refuses,accepts\n"
+	const sheet = "Article,Value,Draft (by the mediator),North,South,Isle\n1. Data%s,Monthly%s,x,needs,,\n,Daily,,,refuses,accepts\n"
 	first := imported(t, fmt.Sprintf(sheet, " zzq", " [zzq weekly will do]"), "")
 	wantNoSecret(t, imported(t, fmt.Sprintf(sheet, "", ""), first), "Monthly")
 }

@@ -110,31 +110,30 @@ func TestPrivatePhraseInTitleCountsWithoutAProposer(t *testing.T) {
 
 func TestWhichHeadingsArePrivate(t *testing.T) {
 	for heading, isPrivate := range map[string]bool{
-		"Second try (private)":            true,
-		"(private)":                       true,
-		"[Confidential] Plan B":           true,
-		"Plan B (internal) v2":            true,
-		"Plan B (by North, private)":      true,
-		"Plan B (private; by North)":      true,
-		"Plan B (draft - not proposed)":   true,
-		"Offer (private)":                 true,
-		"Plan B (internal borders)":       false,
-		"Plan B - private sector":         true,
-		"Plan B (by North, very private)": true,
-		"Plan B (by North in private)":    true,
-		"B (private (v2)) (by North)":     true,
-		"B (by North) private (v2)":       true,
-		"Private B (assumed for South)":   true,
-		"private_draft":                   true,
-		"Confidential":                    true,
-		"Plan B (by the private sector)":  false,
-		"Re-let private land (by North)":  false,
-		"Confidentiality plan":            false,
-		"Internal borders":                false,
-		"Plan B - non-confidential":       false,
-		"Plan B (draft)":                  false,
-		"Plan B (public-private)":         false,
-		"“Plan B (internal)” (by North)":  false,
+		"Second try (private)":                 true,
+		"(private)":                            true,
+		"[Confidential] Plan B":                true,
+		"Plan B (internal) v2":                 true,
+		"Plan B (by North, private)":           true,
+		"Plan B (private; by North)":           true,
+		"Plan B (draft - not proposed)":        true,
+		"Offer (private)":                      true,
+		"Plan B (internal borders) (by North)": false,
+		"Plan B - private sector":              true,
+		"Plan B (by North, very private)":      true,
+		"Plan B (by North in private)":         true,
+		"B (private (v2)) (by North)":          true,
+		"B (by North) private (v2)":            true,
+		"Private B (assumed for South)":        true,
+		"private_draft":                        true,
+		"Confidential":                         true,
+		"Re-let private land (by North)":       false,
+		"Confidentiality plan (by North)":      false,
+		"Internal borders (by North)":          false,
+		"Plan B - non-confidential (by North)": false,
+		"Plan B (draft) (by North)":            false,
+		"Plan B (public-private) (by North)":   false,
+		"“Plan B (internal)” (by North)":       false,
 	} {
 		if text := mustImport(t, sheetWithPlan("values", heading), "").Text; showsPlan(t, text, "south") == isPrivate {
 			t.Errorf("%s: want private %v, got\n%s", heading, isPrivate, text)
@@ -181,6 +180,61 @@ func TestPrivateLabelElsewhere(t *testing.T) {
 		got := mustImport(t, sheet, "").Columns
 		if !slices.ContainsFunc(got, func(column string) bool { return strings.HasPrefix(column, want) }) {
 			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestPlanWithoutAProposerIsPrivate(t *testing.T) {
+	for _, layout := range []string{"values", "issues", "parties", "long"} {
+		for _, heading := range []string{"Plan B", "Second draft", "Plan B (by Friday)"} {
+			x := mustImport(t, sheetWithPlan(layout, heading), "")
+			if showsPlan(t, x.Text, "north") || showsPlan(t, x.Text, "south") {
+				t.Errorf("%s: a party sees %s in\n%s", layout, heading, x.Text)
+			}
+			if layout == "values" && !strings.Contains(fmt.Sprint(x.Notes), "write (by the mediator) or (by PARTY)") {
+				t.Errorf("%s: the import does not say how to propose it: %q", heading, x.Notes)
+			}
+		}
+	}
+	for _, heading := range []string{"My idea", "South walk-away"} {
+		x := mustImport(t, "Term,Value,Draft (by the mediator),North,South,"+heading+"\nZone,0 to 90 km,40,max 60,min 5,17\n", "")
+		if content := export(t, x.Text, "md", "north").Content; strings.Contains(content, "17 km") || !strings.Contains(content, "40 km") {
+			t.Errorf("%s: North reads\n%s", heading, content)
+		}
+	}
+}
+
+func TestUnlabelledColumnOfAProposedPlan(t *testing.T) {
+	for _, layout := range []string{"values", "issues", "parties", "long"} {
+		proposed := mustImport(t, sheetWithPlan(layout, "Plan B (by North)"), "").Text
+		sheet := sheetWithPlan(layout, "Plan B")
+		if got := mustImport(t, sheet, proposed).Text; got != proposed {
+			t.Errorf("%s: the same values change %q", layout, linesOnlyIn(got, proposed))
+		}
+		changed := strings.Replace(sheet, "Drones only", "Satellites", 1)
+		options := editor.ImportOptions{Into: proposed}
+		if layout == "values" {
+			options.Same = []string{"=Satellites"}
+		}
+		_, err := editor.ImportFile(t.Context(), "s.csv", []byte(changed), options)
+		if err == nil || !strings.Contains(err.Error(), "write the heading “Plan B (by North)”") {
+			t.Errorf("%s: other values give %v", layout, err)
+		}
+	}
+}
+
+func TestImportedBoundSurvivesFinerSteps(t *testing.T) {
+	for cell, want := range map[string]string{
+		"max 10": `"> 10"`, "max 15": `"> 15"`, "min 20": `"< 20"`, "refuses more than 10": `"> 10"`, "refuses >= 20": `">= 20"`,
+	} {
+		const head = "Term,Value,Draft (by the mediator),"
+		text := mustImport(t, head+"North,South\nBuffer,0 to 30 km by 10,30,"+cell+",max 12\n", "").Text
+		if got := mustImport(t, export(t, text, "csv", "").Content, text).Text; got != text {
+			t.Errorf("%s: its own sheet changes %q", cell, linesOnlyIn(got, text))
+		}
+		text = mustImport(t, head+"South\nBuffer,0 to 30 km by 1,15,min 15\n", text).Text
+		if north, _, _ := strings.Cut(text, "  south:"); !strings.Contains(north, "{buffer: "+want+"}") {
+			t.Errorf("%s: want %s in\n%s", cell, want, text)
 		}
 	}
 }

@@ -114,7 +114,7 @@ func TestSecondRound(t *testing.T) {
 		{[]string{"1. Monitors", "1. Verification"}, nil, []string{"first: {title: 1. Verification,", "!verification:", "“1. Monitors” is now called “1. Verification”"}},
 		{[]string{"5. Amnesty", "5. Pardons"}, nil, []string{"REFUSED", "--same " + child.Quote("5. Amnesty=5. Pardons"), "--new " + child.Quote("5. Pardons")}},
 		{[]string{"5. Amnesty", "5. Pardons"}, []string{"5. Amnesty=5. Pardons"}, []string{"amnesty: {title: 5. Pardons,", "!pardons:"}},
-		{[]string{"5. Amnesty", "5. Pardons"}, []string{"=5. Pardons"}, []string{"pardons: {title: 5. Pardons,", "kept in the scenario: the term “5. Amnesty”"}},
+		{[]string{"5. Amnesty", "5. Pardons", "Draft A", "Draft A (by the mediator)"}, []string{"=5. Pardons"}, []string{"pardons: {title: 5. Pardons,", "kept in the scenario: the term “5. Amnesty”"}},
 		{nil, []string{"a=b"}, []string{"REFUSED", "“a=b” does not match anything"}},
 		{[]string{",North,", ",The North,", "UN,x,x,refuses", "UN,x,x,"}, nil, []string{"name: The North", "red_lines: [{first: b, second: a}] # from the press", "[north, south]"}},
 		{[]string{",North,", ",Aldria,"}, nil, []string{"name: Aldria", "[north, south]"}},
@@ -132,7 +132,7 @@ func TestSecondRound(t *testing.T) {
 		{[]string{",,,,,10,", ",,,,,,"}, nil, []string{"scores:", "!walk_away"}},
 		{[]string{"{value} lanes\n,", "One lane\n,"}, nil, []string{`wording: {a: One lane, b: "{value} lanes"}`}},
 		// Memo is based on Draft A, and must keep its own values.
-		{[]string{"UN,x,x", "UN,,x", "OSCE,,", "OSCE,x,"}, nil, []string{"terms: {first: b, second: b", "terms: {second: a, first: a}"}},
+		{[]string{"UN,x,x", "UN,,x", "OSCE,,", "OSCE,x,", "Draft A", "Draft A (by the mediator)"}, nil, []string{"terms: {first: b, second: b", "terms: {second: a, first: a}"}},
 		{[]string{"yes,x,x", "yes,x,"}, nil, []string{"without: [amnesty]"}},
 	} {
 		sheet := strings.NewReplacer(c.edits...).Replace(secondSheet)
@@ -144,7 +144,7 @@ func TestSecondRound(t *testing.T) {
 	into := func(sheet string) string {
 		return importAll(t, "s.csv", sheet, editor.ImportOptions{Into: secondRound})
 	}
-	wantParts(t, "a part", into("Article,Value,Draft A\n1. Monitors,UN,\n,OSCE,x\n"), "terms: {second: a, first: a}", "walk_away: 10", "the draft “Memo”; the parties North and South")
+	wantParts(t, "a part", into("Article,Value,Draft A (by the mediator)\n1. Monitors,UN,\n,OSCE,x\n"), "terms: {second: a, first: a}", "walk_away: 10", "the draft “Memo”; the parties North and South")
 	wantParts(t, "a value in a part", into("Article,Value,South\n1. Monitors,AU,\n,OSCE,accepts\n"), "REFUSED", "a new value, “AU”, but is missing “UN”")
 	wantParts(t, "positions in words", into("Issue,North,South\n1. Monitors,AU,UN\n"), "{a: UN, b: OSCE, au: AU}", "{first: a}, {first: b, second: a}", "propose: paper-of-north, by: north")
 	wantParts(t, "a capital without a vote", into("Article,Value,Isle\n1. Monitors,UN,accepts\n"), "policy: {otherwise: silence, accepts: [{first: a}]}", "[north, south]")

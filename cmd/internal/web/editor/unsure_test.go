@@ -28,5 +28,5 @@ func TestATradeStaysWhole(t *testing.T) {
 		t.Fatal(err)
 	}
 	got := importAll(t, "s.csv", strings.Replace(sheet, "LIMIT", "", 1), editor.ImportOptions{Into: first.Text})
-	wantParts(t, "the trade", got, "The trades of South stay", `{years: ">= 4", disputes: court}`, `!{years: ">= 7"}`)
+	wantParts(t, "the trade", got, "The trades of South stay", `{years: "> 3", disputes: court}`, `!{years: "> 6"}`)
 }

@@ -126,7 +126,7 @@ export function chooseFile(hooks) {
     : { title: "Open", accept: ".yaml,.yml,.txt,.csv,.tsv,.xlsx", kinds: "A scenario (.yaml), or positions (.xlsx or .csv)" };
   const staysHere = hooks.onlyFile ? null : h("p.sub", {}, "If you open another file, this one stays here under Recent.");
   const pick = h("input", { type: "file", accept, hidden: true, onchange: () => pick.files[0] && take(pick.files[0], pick.files[0].name) });
-  const cells = h("textarea", { rows: 3, placeholder: "Term, Value, First draft, North, South …",
+  const cells = h("textarea", { rows: 3, placeholder: "Term, Value, Draft (by North), North, South …",
     onpaste: (/** @type {ClipboardEvent} */ e) => {
     const table = e.clipboardData && pasted(e.clipboardData);
     if (!table?.type) return;
