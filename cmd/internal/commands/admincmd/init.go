@@ -111,7 +111,8 @@ func sharedText(made *host.Conference, plans []string, unlisted string) (told st
 const unlistedRefusal = `init: every capital could read these parts of %s, which may reveal a fallback or a red line:
 %sNothing was created. Do one of these:
   - Remove them from the file, or put them in a plan without "working: true".
-  - For a term or value: remove the top-level "terms" key and use "format: 2", so that any value can be proposed.
+  - For terms and values: use a copy in "format: 2" without the top-level "terms" key and the parties' positions.
+    Then any value can be proposed, and none is listed.
   - Add --share-unlisted to share them on purpose.`
 
 // unlistedText names what a capital's directory would tell beyond the openly shared plans, in a line for each plan and term.

@@ -98,7 +98,7 @@ func TestTablesInTheSecondRound(t *testing.T) {
 		{working, edited(exported, "Draft A (by the mediator)", "Draft A (by North)"), "!working: true", "propose: truce, by: north", "proposed by North"},
 		{amended, edited(exported, "50%,x", "50%,", "2/3,", "2/3,x"), "third: b", "from “50%” to “2/3”"},
 		{edited(secondRound, "memo", "memo-hint", "Memo", "Memo hint"), exported, "“Memo” keeps the id memo-hint"},
-		{working, exported, "working: true", "It stays private until"},
+		{working, edited(exported, " (by the mediator)", ""), "working: true", "No proposer is named for “Draft A”"},
 	} {
 		wantParts(t, c[1], importAll(t, "s.csv", c[1], editor.ImportOptions{Into: c[0]}), c[2:]...)
 	}
