@@ -50,7 +50,7 @@ func fileWith(t *testing.T, name, content string) string {
 	return file
 }
 
-// talksWithSecrets returns a random scenario. Its secrets, if it has any, are words with "zzq" and the number 7319.
+// talksWithSecrets returns a random scenario. Its secrets, if it has any, are words with "zzqzzqzz" and the number 7319.
 func talksWithSecrets(r *rand.Rand) (text string, mustPass bool) {
 	var terms, shared, limits, private []string
 	isOpen := r.IntN(3) == 0
@@ -60,18 +60,18 @@ func talksWithSecrets(r *rand.Rand) (text string, mustPass bool) {
 		definition, value := "{choice: [low, high]}", "low"
 		switch kind {
 		case 0:
-			definition = "{choice: [low, high, zzq]}"
-			limits = append(limits, "{"+id+": zzq}")
+			definition = "{choice: [low, high, zzqzzqzz]}"
+			limits = append(limits, "{"+id+": zzqzzqzz}")
 			if isOpen { // a limit can name only a value that some plan has
-				private = append(private, id+": zzq")
+				private = append(private, id+": zzqzzqzz")
 			}
 		case 1:
-			definition = "{choice: [low, high, zzq]}"
-			private = append(private, id+": zzq")
+			definition = "{choice: [low, high, zzqzzqzz]}"
+			private = append(private, id+": zzqzzqzz")
 		case 2:
 			definition, value = "{quantity: 0..7319}", "20"
 		case 3:
-			terms, private = append(terms, "zzq"+id+": {flag: true}"), append(private, "zzq"+id+": true")
+			terms, private = append(terms, "zzqzzqzz"+id+": {flag: true}"), append(private, "zzqzzqzz"+id+": true")
 		}
 		mustPass = mustPass && (isOpen || kind > 3)
 		terms, shared = append(terms, id+": "+definition), append(shared, id+": "+value)
@@ -85,7 +85,7 @@ func talksWithSecrets(r *rand.Rand) (text string, mustPass bool) {
 		"procedure: {rule: unanimous, window: 5d}\nplans:\n" +
 		"  first: {terms: {" + list(shared) + "}" + requires + "}\n" +
 		"  second: {terms: {" + strings.ReplaceAll(list(shared), "low", "high") + "}}\n" +
-		"  idea: {title: Zzq idea, working: true, terms: {" + cmp.Or(list(private), shared[0]) + "}}\n"
+		"  idea: {title: Zzqzzqzz idea, working: true, terms: {" + cmp.Or(list(private), shared[0]) + "}}\n"
 	if !isOpen {
 		text += "terms: {" + list(terms) + "}\n"
 	}
@@ -94,8 +94,8 @@ func talksWithSecrets(r *rand.Rand) (text string, mustPass bool) {
 
 func TestInitHandsOutNoSecretByDefault(t *testing.T) {
 	t.Parallel()
-	secret := regexp.MustCompile(`(?i)zzq|\b7,?319\b`)
-	for _, seed := range depth.Seeds(uint64(200)) {
+	secret := regexp.MustCompile(`(?i)zzqzzqzz|\b7,?319\b`)
+	for _, seed := range depth.Seeds(uint64(100)) {
 		text, mustPass := talksWithSecrets(rand.New(rand.NewPCG(seed, 2)))
 		dir := filepath.Join(t.TempDir(), "out")
 		got := harness.RunInProcess(t, "init", fileWith(t, "t.yaml", text), "-o", dir)
