@@ -137,6 +137,9 @@ func (c *Class) afterRoom(r *room, names bool) AfterRoom {
 		if t.Story[i].Terms != nil {
 			a.Story[i].Points, a.Story[i].IsVersion = c.points(t.Story[i].Terms), true
 		}
+		if a.Story[i].verb == terms.VerbPropose { // the sentence of an amendment has its changes
+			a.Story[i].Text += c.proposedTerms(t.Story[i].Terms)
+		}
 	}
 	a.Story = c.withIncidents(r, t, a.Story, names)
 	if f, lost, had := c.machineFact(r, t, a.hindered); had {

@@ -40,16 +40,19 @@ func (c *Class) closeVotes(ctx context.Context, ended bool) {
 	}
 }
 
-// closingMove returns the move that ends the present stage of a vote. If the vote has a deadline,
-// the move sets the time of the record to it, and any capital can make it. Otherwise the proposer
-// closes the vote or, if the procedure does not allow this, the first capital that may.
-func (c *Class) closingMove(v *terms.PlanView) (m terms.Move, by string) {
+// closingMove returns the move that ends the present stage of a vote, and the capitals that may make
+// it. If the vote has a deadline, the move sets the time of the record to it. Otherwise it is a call.
+func (c *Class) closingMove(v *terms.PlanView) (m terms.Move, by []string) {
 	if v.Closes != 0 {
-		return terms.Move{Verb: terms.VerbClock, Time: v.Closes}, v.Proposer
+		for _, capital := range c.scenario.Charter.Capitals {
+			if capital.VotesInRaft() {
+				by = append(by, capital.ID)
+			}
+		}
+		return terms.Move{Verb: terms.VerbClock, Time: v.Closes}, by
 	}
-	by = v.Proposer
-	if callers := c.scenario.Charter.Procedure(v.Procedure).Callers; len(callers) > 0 && !slices.Contains(callers, by) {
-		by = callers[0]
+	if by = c.scenario.Charter.Procedure(v.Procedure).Callers; len(by) == 0 {
+		by = slices.Concat([]string{v.Proposer}, v.Tally.Consent, v.Tally.Object, v.Tally.Abstain, v.Tally.Absent)
 	}
 	return terms.Move{Verb: terms.VerbCall, Plan: v.ID}, by
 }
@@ -89,7 +92,8 @@ func (c *Class) passesIfClosed(r *room) bool {
 		if v.Outcome != terms.Open {
 			return v.Outcome == terms.Adopted
 		}
-		m, by := c.closingMove(&v)
+		m, capitals := c.closingMove(&v)
+		by := capitals[0]
 		m.Conference, m.History, m.Capital, m.Number, m.Time = last.Conference, last.History, by, state.LastNumber(by)+1, max(m.Time, state.Now())
 		state.Apply(&m)
 		if after, _ := state.Plan(v.ID); after.Outcome == terms.Open && after.Stage == v.Stage {
@@ -108,12 +112,15 @@ func (c *Class) closeVote(ctx context.Context, r *room, who closer) error {
 		if v.Outcome != terms.Open {
 			return nil
 		}
-		m, by := c.closingMove(v)
-		if m.Verb == terms.VerbClock {
-			if by = r.connectedVoter(); by == "" {
-				return refusef(503, "Cannot close the vote in room %d because its cluster has no quorum. "+
-					"Restart any stopped nodes, repair any cut links, and try again.", r.number)
+		m, capitals := c.closingMove(v)
+		by := r.connected(capitals)
+		if by == "" {
+			why := "its cluster has no quorum"
+			if r.connected(r.capitals) != "" {
+				why = "only " + c.words.Amid(capitals) + " may close it, which a fault prevents"
 			}
+			return refusef(503, "Cannot close the vote in room %d because %s. "+
+				"Restart any stopped nodes, repair any cut links, and try again.", r.number, why)
 		}
 		if err := c.moveFrom(ctx, r, by, moveOrigin{Closer: who}, m); err != nil {
 			return err
@@ -121,13 +128,13 @@ func (c *Class) closeVote(ctx context.Context, r *room, who closer) error {
 	}
 }
 
-// connectedVoter returns a capital whose node can record a move, if possible the leader. It returns
-// "" if there is none.
-func (r *room) connectedVoter() (id string) {
+// connected returns one of some capitals whose node can record a move, if possible the leader. It
+// returns "" if there is none.
+func (r *room) connected(capitals []string) (id string) {
 	machines, lines := r.machines()
 	outages := outagesOf(machines, lines)
 	for _, m := range machines {
-		if m.Votes && outages[m.ID] == "" && (id == "" || m.Leader) {
+		if slices.Contains(capitals, m.ID) && outages[m.ID] == "" && (id == "" || m.Leader) {
 			id = m.ID
 		}
 	}

@@ -278,7 +278,7 @@ func (c *Class) deskRoom(r *room) DeskRoom {
 	proposed := c.madeBy(r, lastProposal(t)).At / 60
 	d := DeskRoom{Room: r.number, Text: c.textIn(r, t), Since: "after " + c.timeOfLastMove(r, t), Notes: c.notes(r.number, "")}
 	d.Machines, d.Lines = r.machines()
-	outages := r.outages()
+	outages, repaired := r.outages(), c.repairTimes(r)
 	if d.Text.Open {
 		d.Since = text.Count(now-proposed, "minute") + " old"
 		d.Stuck = c.state.Phase == Talk && now-proposed >= stuckMinutes && c.hadStudents(r)
@@ -287,7 +287,7 @@ func (c *Class) deskRoom(r *room) DeskRoom {
 		id, at := name.ID, place{r.number, name.ID}
 		x := c.state.seatAt(at)
 		seat := DeskSeat{Party: recap.Party{ID: id, Name: name.Name, Symbol: recap.None}, People: c.state.peopleAt(at), Pen: x.Pen, Policy: c.policyPlays(at),
-			Hand: x.Hand != "", Minutes: now - proposed, isOut: outages[id] != ""}
+			Hand: x.Hand != "", Minutes: now - max(proposed, repaired[id]/60), isOut: outages[id] != ""}
 		if i := slices.IndexFunc(d.Text.Parties, func(p recap.Party) bool { return p.ID == id }); i >= 0 {
 			seat.Party = d.Text.Parties[i]
 			seat.Party.Name = name.Name // the desk says beside it who plays
@@ -307,7 +307,8 @@ func (c *Class) deskRoom(r *room) DeskRoom {
 				seat.Word += " (the computer)"
 			}
 		}
-		if len(x.Draft.Values) > 0 && seat.Symbol == recap.None && d.Text.Open && !seat.isOut {
+		isDrafting := len(c.unproposed(x.Draft, t.Plan.Terms)) > 0
+		if isDrafting && seat.Symbol == recap.None && d.Text.Open && !seat.isOut {
 			seat.Word = "is drafting"
 		}
 		d.Seats = append(d.Seats, seat)

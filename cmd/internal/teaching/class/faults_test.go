@@ -309,3 +309,110 @@ func TestClassOfEarlierRelease(t *testing.T) {
 		t.Errorf("the projector view says of Reef: %q", got)
 	}
 }
+
+func TestPhoneShowsOnlyADraftThatDiffers(t *testing.T) {
+	t.Parallel()
+	c, phones := playing(t, "the-dam")
+	draft := func(id, water string) {
+		phones[id].mustPost(200, "/seat/draft", object{"values": object{"water": water}})
+	}
+	check := func(when, id string, want bool) {
+		t.Helper()
+		if got := c.phoneOf(id).Draft; (got != nil) != want {
+			t.Errorf("%s, the phone of %s has the draft %v", when, id, got)
+		}
+	}
+	draft("delta", "50")
+	check("at first", "delta", true)
+	phones["upland"].insist(t, "/seat/propose", object{"version": 1, "values": object{"water": "50"}})
+	check("after the same proposal", "delta", false)
+	if word := c.deskState().(*DeskState).Rooms[0].Seats[1].Word; word == "is drafting" {
+		t.Errorf("the desk says that Delta %s", word)
+	}
+	draft("upland", "20")
+	c.runOut()
+	check("at 0:00", "upland", false)
+	c.desk.mustPost(200, "/desk/clock", object{"do": "add", "seconds": 300})
+	check("with more time", "upland", true)
+	phones["delta"].insist(t, "/seat/answer", object{"version": 2, "answer": "yes"})
+	check("after the signing", "upland", false)
+}
+
+func TestDebriefHasTheTermsOfProposals(t *testing.T) {
+	t.Parallel()
+	c, phones := playing(t, "the-dam")
+	c.desk.insist(t, "/desk/close", object{"room": 1})
+	phones["delta"].insist(t, "/seat/propose", object{"version": 1, "values": object{"water": "50"}})
+	_, table := c.debrief()
+	if !regexp.MustCompile(`,propose,.*70 percent(?s:.*),propose,.*50 percent`).MatchString(table) {
+		t.Errorf("want proposals of 70 and 50 percent in\n%s", table)
+	}
+}
+
+func TestDebriefHasTheOutagesAtTheEndOfVoting(t *testing.T) {
+	t.Parallel()
+	for steps, want := range map[string]bool{
+		"crash over restart":          true,
+		"crash over restart end":      true,
+		"crash pause restart end":     true,
+		"crash end restart":           true,
+		"crash over restart more end": false,
+		"over crash end":              false,
+	} {
+		t.Run(steps, func(t *testing.T) {
+			t.Parallel()
+			c, _ := playing(t, "the-storm")
+			for step := range strings.FieldsSeq(steps) {
+				switch step {
+				case "over":
+					c.runOut()
+				case "pause":
+					c.desk.mustPost(200, "/desk/clock", object{"do": "pause"})
+				case "more":
+					c.desk.mustPost(200, "/desk/clock", object{"do": "add", "seconds": 300})
+					c.advance(5)
+				case "end":
+					c.desk.mustPost(200, "/desk/end", object{})
+				default:
+					c.strike(step, "reef")
+				}
+			}
+			if a, _ := c.debrief(); strings.Contains(a.Rooms[0].Result, "its node was down") != want {
+				t.Errorf("the result is %q; want the outage in it: %v", a.Rooms[0].Result, want)
+			}
+		})
+	}
+}
+
+func TestDeskCountsDelayFromTheRepair(t *testing.T) {
+	t.Parallel()
+	c, _ := playing(t, "the-storm")
+	c.strike("crash", "reef")
+	c.isolate("cut", "cove")
+	c.advance(240)
+	c.isolate("heal", "cove")
+	c.advance(120)
+	c.strike("restart", "reef")
+	c.advance(60)
+	want := map[string]int{"reef": 1, "cove": 3, "cape": 7, "dune": 7, "fjord": 7}
+	for _, seat := range c.deskState().(*DeskState).Rooms[0].Seats {
+		if seat.Minutes != want[seat.ID] {
+			t.Errorf("the desk has waited %d minutes for %s, want %d", seat.Minutes, seat.ID, want[seat.ID])
+		}
+	}
+}
+
+func TestCloseWithoutTheProposer(t *testing.T) {
+	t.Parallel()
+	text, err := os.ReadFile("testdata/strait.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, format := range []string{"format: 1", "format: 2"} {
+		c := newTestClassWith(t, []byte(strings.NewReplacer("format: 1", format, ", window: 1m", "").Replace(string(text))), 1)
+		c.strike("crash", c.rooms[0].table("").Plan.Proposer)
+		if status, answer, _ := c.desk.post("/desk/close", object{"room": 1}); status != 200 {
+			t.Errorf("%s: got %d %s", format, status, answer)
+		}
+	}
+}

@@ -15,7 +15,7 @@ import (
 // hindrance is what faults have done to a capital in the vote on a room's last text.
 type hindrance struct {
 	capital string
-	outage  outage    // if it has no answer: the outage when the vote closed or, in an open vote, now
+	outage  outage    // if it has no answer: the outage when voting stopped or, while it goes on, now
 	lost    *incident // its last vote, if that was not recorded; private until the class has ended
 	earlier string    // the kind of its recorded answer that still counts, as in Answer.Kind, or ""
 }
@@ -82,10 +82,7 @@ func (c *Class) hindrances(r *room, t *recap.Table) (all []hindrance) {
 	if !c.hadFaults(r) {
 		return nil
 	}
-	outages := r.outages()
-	if closing := closingOf(t); closing != nil {
-		outages = c.outagesBefore(r, closing.Entry.Result.Sequence)
-	}
+	outages := c.outagesInVote(r, t)
 	for _, p := range t.Now.Parties {
 		h := hindrance{capital: p.ID, lost: c.lostVote(r, t, p.ID)}
 		if isUnanswered(t, p) {
@@ -115,6 +112,7 @@ func (c *Class) addFaults(r *room, x *Text, t *recap.Table) {
 		hindered[h.capital] = h
 	}
 	isClosed := t.Plan.Outcome != terms.Open
+	hasStopped := isClosed || c.state.Phase == Over
 	var lost []string
 	isOutdated := false // a recorded answer is not the last word of its capital
 	for i := range x.Parties {
@@ -129,9 +127,9 @@ func (c *Class) addFaults(r *room, x *Text, t *recap.Table) {
 				p.Word += "; its last vote was lost to a fault"
 			}
 		case h.outage != "" && p.Symbol == recap.None:
-			p.Word, x.Faults[p.ID] = "its node "+h.outage.words(isClosed), string(h.outage)
+			p.Word, x.Faults[p.ID] = "its node "+h.outage.words(hasStopped), string(h.outage)
 		case h.outage != "":
-			p.Word, x.Faults[p.ID] = "its node "+h.outage.words(isClosed)+"; silence counts as consent", string(h.outage)
+			p.Word, x.Faults[p.ID] = "its node "+h.outage.words(hasStopped)+"; silence counts as consent", string(h.outage)
 		case p.Symbol == recap.None && isUnanswered(t, *p):
 			p.Word, x.Faults[p.ID] = "has no vote recorded", "unknown"
 		}

@@ -22,6 +22,7 @@ type incident struct {
 	Person   string     `json:",omitempty"` // who made that move; "" for the computer
 	Down     bool       `json:",omitempty"` // that move was never sent, because the capital's machine was down
 	Unsent   bool       `json:",omitempty"` // that move was never sent, because the vote had gone on without the capital's machine
+	Stopped  bool       `json:",omitempty"` // the clock was paused or had run out, so nobody could vote
 }
 
 // The kinds of incident that are no faults. Each is also its word in the table of moves.
@@ -43,6 +44,7 @@ const machineSign recap.Symbol = "machine"
 func (c *Class) addIncident(r *room, x incident) {
 	c.addElections(r)
 	x.Room, x.At, x.After = r.number, c.elapsed(), r.table("").State.Sequence()
+	x.Stopped = c.state.Phase == Paused || c.state.Phase == Over || x.At >= c.state.Total
 	c.state.add(x)
 }
 
@@ -133,6 +135,11 @@ func (c *Class) incidentWords(r *room, x *incident) Message {
 		if x.Unsent && x.Move.Version > 0 {
 			m.Text += fmt.Sprintf(" The phone still showed the vote on version %d.", x.Move.Version)
 		}
+		proposed := x.Move.Set
+		if x.Move.Draft != nil {
+			proposed = x.Move.Draft.Terms
+		}
+		m.Text += c.proposedTerms(proposed)
 	}
 	return m
 }

@@ -1,6 +1,11 @@
 package class
 
-import "slices"
+import (
+	"iter"
+	"slices"
+
+	"github.com/parley-sim/parley/cmd/internal/web/recap"
+)
 
 // outage is why a capital's node cannot record moves. It is "" if the node can.
 type outage string
@@ -82,33 +87,71 @@ func (r *room) outagesLocked() map[string]outage {
 	return outagesOf(r.machinesLocked(), r.lines)
 }
 
-// outagesBefore returns the outages that a room had just before the move with a sequence number was
-// recorded. It returns none if the incidents of that time were not kept. The caller holds c.mu.
-func (c *Class) outagesBefore(r *room, sequence uint64) map[string]outage {
-	down, cut := map[string]bool{}, map[Line]bool{}
-	for _, x := range c.state.incidentsIn(r.number) {
-		if x.After >= sequence {
-			continue
+// pastOutages yields each incident that has changed the nodes or links of a room, with the outages
+// after it. There are none once incidents are no longer kept. The caller holds c.mu.
+func (c *Class) pastOutages(r *room) iter.Seq2[incident, map[string]outage] {
+	return func(yield func(incident, map[string]outage) bool) {
+		machines, _ := r.machines()
+		down, cut := map[string]bool{}, map[Line]bool{}
+		for _, x := range c.state.incidentsIn(r.number) {
+			switch x.Kind {
+			case "crash", "restart":
+				down[x.Capitals[0]] = x.Kind == "crash"
+			case "cut", "heal":
+				cut[Line{A: slices.Min(x.Capitals), B: slices.Max(x.Capitals)}] = x.Kind == "cut"
+			case continued, notKept:
+				clear(down)
+				clear(cut)
+			default:
+				continue
+			}
+			for i := range machines {
+				machines[i].Up, machines[i].Leader = !down[machines[i].ID], false
+			}
+			var lines []Line
+			for l, isCut := range cut {
+				lines = append(lines, Line{l.A, l.B, isCut})
+			}
+			if !yield(x, outagesOf(machines, lines)) {
+				return
+			}
 		}
-		switch x.Kind {
-		case "crash", "restart":
-			down[x.Capitals[0]] = x.Kind == "crash"
-		case "cut", "heal":
-			cut[Line{A: slices.Min(x.Capitals), B: slices.Max(x.Capitals)}] = x.Kind == "cut"
-		case continued, notKept:
-			clear(down)
-			clear(cut)
+	}
+}
+
+// outagesInVote returns a room's outages at the last moment at which its students could vote on the
+// last text. While the vote goes on, those are the present ones. The caller holds c.mu.
+func (c *Class) outagesInVote(r *room, t *recap.Table) (outages map[string]outage) {
+	closing, end := closingOf(t), c.elapsed()
+	if closing != nil {
+		end = c.madeBy(r, closing.Entry).At
+	} else if c.state.Phase != Over {
+		return r.outages()
+	}
+	for x, after := range c.pastOutages(r) {
+		isAfterClosing := closing != nil && x.After >= closing.Entry.Result.Sequence
+		isAfterLastStop := x.Stopped && x.At >= end
+		if !isAfterClosing && !isAfterLastStop {
+			outages = after
 		}
 	}
-	machines, _ := r.machines()
-	for i := range machines {
-		machines[i].Up, machines[i].Leader = !down[machines[i].ID], false
+	return outages
+}
+
+// repairTimes returns when the last outage of each capital ended, in seconds of the talk. The caller
+// holds c.mu.
+func (c *Class) repairTimes(r *room) map[string]int {
+	times := map[string]int{}
+	var before map[string]outage
+	for x, after := range c.pastOutages(r) {
+		for id := range before {
+			if after[id] == "" {
+				times[id] = x.At
+			}
+		}
+		before = after
 	}
-	var lines []Line
-	for l, isCut := range cut {
-		lines = append(lines, Line{l.A, l.B, isCut})
-	}
-	return outagesOf(machines, lines)
+	return times
 }
 
 // outageNotice returns what the phones of a seat say during an outage, or "" if there is none.

@@ -196,7 +196,7 @@ type DeskSeat struct {
 	Pen     string   `json:"pen"`     // the person who can make moves for the capital
 	Online  bool     `json:"online"`  // at least one person at the seat has the page open
 	Policy  bool     `json:"policy"`  // the computer plays the seat by a policy, instead of students
-	Minutes int      `json:"minutes"` // how many minutes have passed since the seat answered; if it has not answered: since the text was proposed
+	Minutes int      `json:"minutes"` // how many minutes have passed since the seat answered; if it has not answered: since the text was proposed, or its node was repaired after that
 	Hand    bool     `json:"hand"`    // somebody at the seat has a question
 
 	notAsked bool // the open text needs no answer from it

@@ -113,6 +113,18 @@ func (c *Class) story(r *room, t *recap.Table) []Message {
 	return all
 }
 
+// proposedTerms returns a sentence to append to that of a proposal, or "" if the move sets no terms.
+func (c *Class) proposedTerms(settings []terms.Setting) string {
+	var quoted []string
+	for _, line := range c.words.Articles(settings) {
+		quoted = append(quoted, text.Quoted(line))
+	}
+	if len(quoted) == 0 {
+		return ""
+	}
+	return " The proposal says " + text.Join(quoted, "and") + "."
+}
+
 // timeOfLastMove writes how long the rooms had talked at the last move of a room: "21 minutes". The
 // caller holds c.mu.
 func (c *Class) timeOfLastMove(r *room, t *recap.Table) string {
@@ -175,10 +187,21 @@ func (c *Class) sheetOf(p *model.Party, settings []terms.Setting) *Sheet {
 	return s
 }
 
+// unproposed returns the values of a draft that differ from the proposed text.
+func (c *Class) unproposed(d Draft, proposed []terms.Setting) map[string]string {
+	drafted, _ := c.withValues(nil, d.Values) // Class.draft stores no impossible value
+	values := map[string]string{}
+	for _, s := range missingIn(proposed, drafted) {
+		values[s.Term] = d.Values[s.Term]
+	}
+	return values
+}
+
 // assessDraft returns a draft with its points, or without points if the party has no score sheet.
-// If the draft is not allowed, the result also has the reason. If the draft is empty, or if a value
-// in it is impossible, the result is nil.
+// If the draft is not allowed, the result also has the reason. If the draft changes nothing, or if a
+// value in it is impossible, the result is nil.
 func (c *Class) assessDraft(d Draft, proposed []terms.Setting, p *model.Party) *Draft {
+	d.Values = c.unproposed(d, proposed)
 	settings, err := c.withValues(proposed, d.Values)
 	if err != nil || len(d.Values) == 0 {
 		return nil
@@ -216,7 +239,10 @@ func (c *Class) seatState(key string) any {
 	s.Brief = map[string]string{"common": paragraphs(c.scenario.Brief), "own": paragraphs(p.Brief)}
 	s.Limits, _ = recap.Limits(c.scenario, who.Seat, "You", nil)
 	s.Computer = c.byComputer(r, answerOf(t, who.Seat))
-	s.Text, s.Sheet, s.Draft, s.Story = c.textIn(r, t), c.sheetOf(p, t.Plan.Terms), c.assessDraft(here.Draft, t.Plan.Terms, p), c.story(r, t)
+	s.Text, s.Sheet, s.Story = c.textIn(r, t), c.sheetOf(p, t.Plan.Terms), c.story(r, t)
+	if !s.Text.Signed && c.state.Phase != Over {
+		s.Draft = c.assessDraft(here.Draft, t.Plan.Terms, p)
+	}
 	s.Text.Rows = c.rows(t.Plan.Terms, p.Scores)
 	if position, answered := t.State.PositionOf(t.Plan.ID, who.Seat); answered {
 		s.Text.Answer = answers[position]

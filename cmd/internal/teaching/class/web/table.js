@@ -34,7 +34,14 @@ export class Table {
 
   /** values returns the values of the draft that differ from the proposed text. */
   get values() {
-    return this.own ?? this.state.draft?.values ?? {};
+    if (!this.own) return this.state.draft?.values ?? {};
+    const isProposed = (term) => this.state.text.rows.find((row) => row.term === term)?.now === this.own[term];
+    return Object.fromEntries(Object.entries(this.own).filter(([term]) => !isProposed(term)));
+  }
+
+  /** isLocked says whether the phone shows the result. Before the talk and in a pause, students can try values. */
+  get isLocked() {
+    return this.state.clock.phase === "over" || this.state.text.signed;
   }
 
   show(state) {
@@ -42,6 +49,8 @@ export class Table {
     const hadPen = before && this.hasPen;
     if (before && (this.state.text.room !== state.text.room || this.state.seat.id !== state.seat.id)) this.own = null; // the draft was for another seat
     this.state = state;
+    const isAllProposed = !same(this.own) && same(this.values);
+    if (this.isLocked || isAllProposed) this.own = null;
     if (before && before.version !== state.text.version) {
       this.changed = Date.now();
       this.open?.close();
@@ -78,7 +87,7 @@ export class Table {
   }
 
   draw() {
-    const { state, own, values, hasPen } = this;
+    const { state, own, values, hasPen, isLocked: locked } = this;
     const { text, draft, seat, sheet, clock, person, pen, penAsked, computer } = state;
     const drafting = Object.keys(values).length > 0;
     const { points } = this;
@@ -98,7 +107,6 @@ export class Table {
     if (drawn !== this.drawn) this.terms.show(rows);
     this.drawn = drawn;
     this.markChanges(text.changed);
-    const locked = clock.phase === "over" || text.signed; // before the talk and in a pause, students can try values
     if (locked !== this.terms.locked) this.terms.lock(locked);
     this.terms.legend.hidden = locked;
     const by = drafting && !own && draft.by !== person ? draft.by : "";

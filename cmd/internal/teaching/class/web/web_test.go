@@ -102,7 +102,7 @@ func TestSeat(t *testing.T) {
 	s := newFakeServer(t)
 	p := openOnPhone(t, s, "/4271")
 	for i, part := range []func(t *testing.T, s *fakeServer, p *browser.Tab){
-		testDraftAndProposal, testSuggestion, testDraftBeforePen, testFewPoints, testProposalBelowLimit, testRefusal, testOldAnswer, testOtherSeat, testNewText, testTrying, testClaim, testMarkup, testChangedText, testLostConnection, testHiddenPage,
+		testDraftAndProposal, testSuggestion, testDraftBeforePen, testDraftAfterSigning, testFewPoints, testProposalBelowLimit, testRefusal, testOldAnswer, testOtherSeat, testNewText, testTrying, testClaim, testMarkup, testChangedText, testLostConnection, testHiddenPage,
 	} {
 		title := fmt.Sprint("part ", i)
 		s.change("", func(object) {
@@ -166,6 +166,16 @@ func testDraftBeforePen(t *testing.T, s *fakeServer, p *browser.Tab) {
 	if got, want := awaitOneRequest(t, s, "/seat/draft"), `{"values":{"length":"180d"}}`; got != want {
 		t.Errorf("the student got the pen: the page sent the draft %s, want %s", got, want)
 	}
+}
+
+// testDraftAfterSigning checks a draft that only the phone has, because its student lacks the pen.
+func testDraftAfterSigning(_ *testing.T, s *fakeServer, p *browser.Tab) {
+	s.change("seat", func(state object) { state["pen"] = "Jonas" })
+	p.Await(`document.querySelector(".acts .yes") === null`)
+	click(p, ".terms .opt", "180")
+	p.Await(`document.querySelector(".opt.new") !== null`)
+	s.change("seat", func(state object) { valueAt(state, "text").(object)["signed"] = true })
+	p.Await(`document.querySelector(".opt.new") === null`)
 }
 
 func testFewPoints(t *testing.T, s *fakeServer, p *browser.Tab) {
