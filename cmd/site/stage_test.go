@@ -47,6 +47,12 @@ func testStage(t *testing.T, address string) {
 	p.Await(`document.querySelector(".board").checkVisibility()`)
 }
 
+// resume returns a script that opens an address as the student's own work. A mere link would not count.
+func resume(address string) string {
+	return `((address) => parley.stage.puzzles.progress.add({puzzle: address.split(".")[0], address})
+		.then(() => location.hash = "stage=" + address))(` + address + `)`
+}
+
 // testPuzzles solves a puzzle in each of two tabs. Both must outlast a reload, and a damaged store must stay.
 func testPuzzles(t *testing.T, address string) {
 	says := func(words string) string {
@@ -55,13 +61,15 @@ func testPuzzles(t *testing.T, address string) {
 	p := browser.Open(t, address, 1366, 768, false)
 	chooseWay(p, "Solve a Raft puzzle")
 	p.Await(says("0 of 18 solved"))
-	other := p.Beside(address + "#stage=p-split.6.t1t2t3d1d8")
-	browser.Eval[string](p, `location.hash = "stage=p-forget.9.t1t2d1d5c0s0d3d8"`)
+	other := p.Beside(address + "#stage=puzzles")
+	other.Await(says("0 of 18 solved"))
+	browser.Eval[string](other, resume(`"p-split.6.t1t2t3d1d8"`))
+	browser.Eval[string](p, resume(`"p-forget.9.t1t2d1d5c0s0d3d8"`))
 	other.Await(says("Solved"))
 	p.Await(says("London has voted twice"))
 	browser.Eval[int](other, `(window.isOld = true, location.hash = "stage=puzzles", location.reload(), 0)`)
 	other.Await("!window.isOld && " + says("2 of 18 solved"))
-	browser.Eval[string](other, `(localStorage["parley.puzzles"] = "{", location.hash = "stage=p-elect.9.t2n7")`)
+	browser.Eval[string](other, `(localStorage["parley.puzzles"] = "{", `+resume(`"p-elect.9.t2n7"`)+`)`)
 	other.Await(says("the puzzle stays solved") + " && " + says("so it was left unchanged"))
 	if got := browser.Eval[string](other, `localStorage["parley.puzzles"]`); got != "{" {
 		t.Errorf("the damaged progress was replaced by %s", got)
@@ -88,10 +96,9 @@ func testMembers(t *testing.T, address string) {
 		}
 	}
 	for _, id := range []string{"p-shrink", "p-undo"} {
-		browser.Eval[string](p, `parley.stage.ask({do: "puzzles"}).then(({puzzles}) =>
-			location.hash = "stage=" + puzzles.find((p) => p.id === "`+id+`").solution.replace(/^[^.]+/, "`+id+`"))`)
+		solution := `puzzles.find((p) => p.id === "` + id + `").solution.replace(/^[^.]+/, "` + id + `")`
+		browser.Eval[string](p, `parley.stage.ask({do: "puzzles"}).then(({puzzles}) => `+resume(solution)+`)`)
 		p.Await(`parley.stage.puzzles.game?.puzzle.id === "` + id + `"`)
-		browser.Eval[int](p, `(parley.stage.puzzles.play((game) => game.go(Infinity)), 0)`)
 		p.Await(`parley.stage.puzzles.progress.now.puzzles["` + id + `"]?.solved === true`)
 	}
 }

@@ -20,6 +20,7 @@ Examples:
   parley stage
   parley stage timeouts    open a scene: why election timeouts are random
   parley stage puzzles     open the list of puzzles
+  parley stage 'LINK'      open a link from the Copy link button
   parley stage --no-open   print the URL without opening a browser
 
 Click Puzzles for eighteen student puzzles. Progress is saved to
@@ -35,15 +36,15 @@ func StageCommand(e *console.Env) *cli.Command {
 	return &cli.Command{
 		Name:        "stage",
 		Usage:       "open the interactive Raft visualizer",
-		ArgsUsage:   "[SCENE]",
+		ArgsUsage:   "[SCENE | LINK]",
 		Description: stageHelp,
 		Flags:       []cli.Flag{webpage.NoOpenFlag()},
 		Action: func(c *cli.Context) error {
 			if c.NArg() > 1 {
 				return console.Usagef("stage: too many arguments; expected one scene")
 			}
-			scene := c.Args().First()
-			if err := live.CheckScene(scene); err != nil {
+			scene, err := live.AddressIn(c.Args().First())
+			if err != nil {
 				return console.Usagef("stage: %v", err)
 			}
 			p, err := live.StageWithProgress(c.Context, web.WriteStage, progressFile())

@@ -7,6 +7,7 @@ package progress
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -22,6 +23,7 @@ type Question struct {
 	Opened  *string  `json:"opened"` // one that the student has chosen
 	Changes []Change `json:"changes"`
 	Student string   `json:"student"` // "" keeps the name
+	Renames bool     `json:"renames"` // Student has confirmed that the work under another name is her own
 
 	// SwitchTo names the student who takes over, after the changes and before the opened file.
 	SwitchTo *string `json:"switchTo"`
@@ -51,6 +53,9 @@ type Answer struct {
 	Store  string   `json:"store"`            // the next Question.Stored
 	Others []string `json:"others,omitempty"` // the other students in it; "" for work without a name
 	Offer  string   `json:"offer,omitempty"`  // the opened file or the new name is this student's, and was not taken
+
+	MayRename bool `json:"mayRename,omitempty"` // the new name would be taken with Question.Renames
+	Added     int  `json:"added,omitempty"`     // how many puzzles were read from the opened file
 
 	NotStored string `json:"notStored,omitempty"` // what is wrong with the stored file; it must then stay as it is
 	NotOpened string `json:"notOpened,omitempty"` // the same for the opened one
@@ -96,7 +101,7 @@ func (k *Keeper) Merge(house *stage.House, q Question) (*Answer, error) {
 		m.all, m.at = all.withOwnerOf(known)
 	}
 	notStored = cmp.Or(notStored, m.load())
-	if err := m.addFile(known); err != nil {
+	if _, err := m.addFile(known); err != nil {
 		return nil, err
 	}
 	for _, c := range q.Changes {
@@ -110,9 +115,12 @@ func (k *Keeper) Merge(house *stage.House, q Question) (*Answer, error) {
 		}
 	}
 	a := &Answer{Puzzles: map[string]Standing{}, NotStored: wordsOf(notStored)}
-	if m.isClassmate(q.Student) {
+	switch {
+	case m.isClassmate(q.Student):
 		a.Offer = q.Student
-	} else {
+	case m.wouldTakeOver(q.Student) && !q.Renames:
+		a.Offer, a.MayRename = q.Student, true
+	default:
 		m.student = cmp.Or(q.Student, m.student)
 	}
 	if q.Opened != nil {
@@ -124,7 +132,8 @@ func (k *Keeper) Merge(house *stage.House, q Question) (*Answer, error) {
 // load begins with the stored work of the page's student.
 func (m *merger) load() error {
 	m.student, m.works = m.all[m.at].Student, map[string]*work{}
-	return m.addFile(m.all[m.at])
+	_, err := m.addFile(m.all[m.at])
+	return err
 }
 
 // save puts her work back into the roster.
@@ -149,6 +158,11 @@ func (m *merger) isClassmate(student string) bool {
 	return student != "" && at >= 0 && at != m.at
 }
 
+// wouldTakeOver reports whether a new name would replace another one that has work.
+func (m *merger) wouldTakeOver(student string) bool {
+	return student != "" && m.student != "" && !isSameName(student, m.student) && len(m.works) > 0
+}
+
 // open adds a chosen file, unless it may be another student's. Work without a name can be anybody's.
 func (m *merger) open(text string, a *Answer) {
 	f, err := parse(text)
@@ -162,7 +176,13 @@ func (m *merger) open(text string, a *Answer) {
 		a.Offer = f.Student
 		return
 	}
-	a.NotOpened = wordsOf(cmp.Or(err, m.addFile(f)))
+	if err == nil && len(f.Exercises) == 0 {
+		err = errors.New("the file contains no puzzles")
+	}
+	if err == nil {
+		a.Added, err = m.addFile(f)
+	}
+	a.NotOpened = wordsOf(err)
 }
 
 func wordsOf(err error) string {
@@ -182,15 +202,19 @@ func (c Change) work() *work {
 	return w
 }
 
-// addFile adds each puzzle that can be read, and returns the first error.
-func (m *merger) addFile(f file) (err error) {
+// addFile adds each puzzle that can be read, and returns their number and the first error.
+func (m *merger) addFile(f file) (added int, err error) {
 	for _, w := range f.Exercises {
-		err = cmp.Or(err, m.add(w, false))
+		unread := m.add(w, false)
+		if unread == nil {
+			added++
+		}
+		err = cmp.Or(err, unread)
 	}
 	if err == nil {
 		m.student = cmp.Or(m.student, f.Student)
 	}
-	return err
+	return added, err
 }
 
 func (m *merger) add(w *work, isLater bool) error {

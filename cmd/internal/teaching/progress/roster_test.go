@@ -66,3 +66,38 @@ func TestStudentsKeepTheirOwnWork(t *testing.T) {
 		}
 	}
 }
+
+func TestANewNameTakesWorkOnlyAfterAsking(t *testing.T) {
+	c := &computer{t: t, keeper: &Keeper{}}
+	c.ask(0, Question{Student: "Ida", Changes: []Change{{Puzzle: "p-elect", Hints: 1}}})
+	for _, x := range []struct {
+		q       Question
+		student string
+		asks    bool
+	}{
+		{Question{Student: "Olaf"}, "Ida", true},
+		{Question{Student: "IDA"}, "IDA", false},
+		{Question{Student: "Ida Teal", Renames: true}, "Ida Teal", false},
+		{Question{SwitchTo: new("Olfa")}, "Olfa", false},
+		{Question{Student: "Olaf"}, "Olaf", false}, // there is no work to take
+		{Question{Student: "Ida Teal", Renames: true}, "Olaf", false},
+	} {
+		if a := c.ask(0, x.q); a.Student != x.student || a.MayRename != x.asks {
+			t.Errorf("%+v: the work is %s's, and MayRename is %v", x.q, a.Student, a.MayRename)
+		}
+	}
+}
+
+func TestHowMuchOfAFileWasRead(t *testing.T) {
+	const good, bad = `{"format": "parley-lesson", "lesson": "p-elect", "text": "p-elect"}`,
+		`{"format": "parley-lesson", "lesson": "p-split", "text": "p-split.x"}`
+	for text, want := range map[string]int{
+		"": 0, "hello": 0, "[]": 0, `{"a": 1}`: 0, `{"student": "Ida", "exercises": []}`: 0,
+		`{"exercises": [` + bad + `]}`: 0, `{"exercises": [` + bad + "," + good + `]}`: 1,
+	} {
+		c := &computer{t: t, keeper: &Keeper{}}
+		if a := c.ask(0, Question{Opened: &text}); a.Added != want || a.NotOpened == "" || a.Student != "" {
+			t.Errorf("%q: got %+v, want an error and %d puzzles", text, a, want)
+		}
+	}
+}

@@ -171,6 +171,19 @@ func replay(a address, toStep bool) (*Stage, []Frame, error) {
 	return s, frames, nil
 }
 
+// CheckAddress returns an error unless all clicks of an address can be replayed.
+func CheckAddress(written string) error {
+	a, err := parseAddress(written)
+	if err != nil {
+		return err
+	}
+	s, _, err := replay(a, false)
+	if err == nil {
+		s.Close()
+	}
+	return err
+}
+
 // follow makes the clicks of an address on a new stage, and passes the steps of each to use.
 func (s *Stage) follow(a address, toStep bool, use func([]Frame)) error {
 	for i, click := range a.clicks {

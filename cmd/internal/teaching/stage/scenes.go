@@ -273,7 +273,7 @@ func sceneOf(id string) (scene Scene, found bool) {
 // HasScene reports whether an address can begin with a word.
 func HasScene(id string) bool {
 	_, found := sceneOf(id)
-	return found || id == noScene
+	return found || id == noScene || puzzleIn(id) != nil
 }
 
 // Open starts a stage, and returns its first frame. The scene can be "", a puzzle, or free play such as "free4"

@@ -35,17 +35,26 @@ func StageWithProgress(ctx context.Context, page func(io.Writer) error, file str
 	})
 }
 
-// CheckScene returns an error unless the stage's page opens with "#stage=" and this word after its address.
-func CheckScene(scene string) error {
+// AddressIn returns what follows "#stage=" in the page's address for a scene, a puzzle or a copied link.
+// It fails unless the page can open that.
+func AddressIn(link string) (string, error) {
 	const puzzleList = "puzzles"
-	if scene == puzzleList || stage.HasScene(scene) {
-		return nil
+	address := strings.TrimSpace(link)
+	if _, fragment, isLink := strings.Cut(address, "#stage="); isLink {
+		address = fragment
+	}
+	address = strings.TrimRight(address, ".")
+	if address == puzzleList || stage.HasScene(address) {
+		return address, nil
+	}
+	if scene, _, _ := strings.Cut(address, "."); stage.HasScene(scene) {
+		return address, stage.CheckAddress(address)
 	}
 	var menu []string
 	for _, s := range stage.Scenes() {
 		menu = append(menu, s.ID)
 	}
-	return fmt.Errorf("unknown scene %.40q (available: %s, %s)", scene, strings.Join(menu, ", "), puzzleList)
+	return "", fmt.Errorf("unknown scene %.40q (available: %s, %s)", address, strings.Join(menu, ", "), puzzleList)
 }
 
 // answering serves a function whose questions have at most limit bytes.

@@ -60,6 +60,8 @@ func TestPicture(t *testing.T) {
 
 	stage := browser.Open(t, startPage(t, parley, "stage", "--no-open")+stageMoment, 1280, 800, false)
 	stage.Await(`document.querySelector(".stage .box") !== null`)
+	browser.Eval[bool](stage, `(parley.stage.puzzles.play((game) => game.isOwn = true), true)`) // as for the student who made the clicks
+	stage.Await(`document.querySelector(".puzzle-goal.solved") !== null`)
 	photograph(t, stage, "docs/images/stage.png")
 
 	photograph(t, negotiate(t, parley), "docs/images/control.png")

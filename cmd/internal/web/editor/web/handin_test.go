@@ -19,7 +19,7 @@ func TestEachSaveButtonLeadsToTheOtherFile(t *testing.T) {
 	mustGive(t, p, []trial{
 		{`(parley.workbench.exercises(), document.querySelector("dialog").innerText)`, note},
 		{`String(` + link + `.checkVisibility())`, "false"},
-		{`(document.querySelector("dialog").close(), visit("p-elect.9.t2n7").then(() => visit("puzzles")))`, "1 of 18 solved"},
+		{`(document.querySelector("dialog").close(), resume("p-elect.9.t2n7").then(() => visit("puzzles")))`, "1 of 18 solved"},
 		{`click("Save your exercises too").then(() => String(` + link + `.checkVisibility()))`, "true"},
 		{`(` + link + `.click(), location.hash + " " + ` + link + `)`, "#stage=puzzles null"},
 	})

@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"path/filepath"
 	"regexp"
 	"strconv"
@@ -23,6 +24,8 @@ const solver = `(() => {
 	window.said = async () => (await puzzles.turns, await puzzles.progress.turns, puzzles.el.innerText);
 	const after = (go) => new Promise((done) => (addEventListener("hashchange", () => done(said()), {once: true}), go()));
 	window.visit = (address) => after(() => location.hash = "stage=" + address);
+	window.resume = (address) => puzzles.progress.add({puzzle: address.split(".")[0], address}).then(() => visit(address));
+	window.goBack = () => after(() => history.back());
 	window.named = (words) => all(".btn, .link").find((el) => el.textContent === words && el.checkVisibility());
 	window.click = (words, el = named(words)) => el.href ? after(() => el.click()) : (el.click(), said());
 	window.wire = (nodes) => [...puzzles.nodes.network.buttons].find(([chosen]) => chosen.join("") === nodes)[1];
@@ -130,27 +133,77 @@ func TestPuzzlesWithWrongTurns(t *testing.T) {
 		{`visit("p-save.18.t1n17")`, "A dead end"},
 		{`click("Undo move")`, "London has crashed"},
 		{`click("Redo")`, "Paris starts term 3"},
-		{`visit("p-stored.1.k1")`, "held: entry 4"},
+		{`resume("p-stored.1.k1")`, "held: entry 4"},
 		{`(click("Back"), click("Next"))`, "Paris stores entry 4"},
 		{`visit("p-elect.1.c0")`, "is not allowed in the puzzle"},
 		{`visit("p-elect")`, "undoes one step"},
 		{showSolution, "does not count as solving"},
 		{`(click("Autoplay"), click("Autoplay"))`, "Goal reached"},
 		{`click("All puzzles")`, "0 of 18 solved"},
-		{`(window.old = parley.stage.puzzles.progress.now.file, visit("p-stored.8.d1d2d3d4m5m6m7m8"))`, "Solved"},
+		{`(window.old = parley.stage.puzzles.progress.now.file, resume("p-stored.8.d1d2d3d4m5m6m7m8"))`, "Solved"},
 		{`(click("Keep playing"), click("Autoplay"))`, "the puzzle stays solved"},
 		{`click("Start again")`, "Your moves"},
 		{showSolution, "does not count as solving"},
 		{`visit("p-shorter")`, "to 15 km"},
-		{`visit("p-shorter.18.t1n11i1h02t2n3").then(async () => {
+		{`resume("p-shorter.18.t1n11i1h02t2n3").then(async () => {
 			for (let i = 0; i < 8 && !document.querySelector(".gone"); i++) await click("Next");
 			return document.querySelectorAll(".gone").length + " struck out";
 		})`, "3 struck out"},
 		{`visit("p-forget").then(() => click("State"))`, "a crash wipes votedFor"},
 		{`click("All puzzles").then(() => openFile(old))`, "2 of 18 solved"},
-		{`openFile("{")`, "old.json could only be partly read"},
+		{`String(JSON.parse(old).exercises[0].solution_used)`, "true"},
+		{`openFile("{")`, "Nothing was added from old.json"},
 	})
 	mustGive(t, openPuzzles(t, folder, false), []trial{{"said()", "2 of 18 solved"}})
+}
+
+// TestOnlyOwnClicksChangeProgress lets a student with an attempt of her own look through her classmates' links.
+func TestOnlyOwnClicksChangeProgress(t *testing.T) {
+	const file = `parley.stage.puzzles.progress.sync().then((now) => now.file)`
+	p := openPuzzles(t, t.TempDir(), false)
+	browser.Eval[string](p, `visit("p-elect").then(() => (parley.stage.puzzles.choose([1]), click("Time out")))`)
+	want := browser.Eval[string](p, file)
+	for _, seed := range depth.Seeds[uint64](10) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		for _, puzzle := range []*stage.Puzzle{stage.Puzzles()[0], stage.Puzzles()[1+random.IntN(5)]} {
+			codes := regexp.MustCompile(`\D\d*`).FindAllString(strings.Split(puzzle.Solution, ".")[2], -1)
+			clicks := strings.Join(codes[:max(1, len(codes)-random.IntN(2))], "")
+			done := []string{fmt.Sprintf(`visit("%s.%d.%s")`, puzzle.ID, random.IntN(2), clicks)}
+			for range 5 {
+				done = append(done, []string{`click("Next")`, `click("Autoplay")`, `click("Back")`,
+					`visit("puzzles").then(goBack)`}[random.IntN(4)])
+			}
+			for i, script := range append(done, `visit("puzzles")`) {
+				browser.Eval[string](p, script)
+				if got := browser.Eval[string](p, file); got != want {
+					t.Fatalf("seed %d: step %d of %q changes the progress from\n%s\nto\n%s", seed, i, done, want, got)
+				}
+			}
+		}
+	}
+	const attempt = `.then(() => parley.stage.puzzles.progress.sync()).then((now) => now.puzzles["p-elect"].address + ";")`
+	timeOut := func(node int) string {
+		return fmt.Sprintf(`(parley.stage.puzzles.choose([%d]), click("Time out"))`, node)
+	}
+	mustGive(t, p, []trial{
+		{`visit("p-elect.9.t2n7")`, "do not count"},
+		{`visit("p-elect.0.t2n7").then(() => ` + timeOut(1) + `)` + attempt, "p-elect.1.t1;"},
+		{`click("Undo move").then(() => ` + timeOut(2) + `)` + attempt, "p-elect.1.t2;"},
+		{`goBack().then(() => click("Redo"))` + attempt, "p-elect.1.t2;"},
+		{`click("Next")` + attempt, ".t1n;"}, // her earlier run is still hers
+	})
+}
+
+func TestCopyLink(t *testing.T) {
+	p := openPuzzles(t, t.TempDir(), false)
+	browser.Eval[int](p, `(navigator.clipboard.writeText = async (text) => { window.copied = text; }, 0)`)
+	for _, address := range []string{"p-elect.9.t2n7", "split.17.n17", "free3-without-vote.1.t1"} {
+		link := browser.Eval[string](p, fmt.Sprintf(`visit(%q).then(() => parley.stage.turns)
+			.then(() => (document.querySelector(".stage .copy-link").click(), copied))`, address))
+		if got, err := live.AddressIn(link); got != address || err != nil {
+			t.Errorf("the link %q opens %q, %v; want %q", link, got, err, address)
+		}
+	}
 }
 
 func TestPuzzlesOnASharedComputer(t *testing.T) {
@@ -165,7 +218,7 @@ func TestPuzzlesOnASharedComputer(t *testing.T) {
 	folder := t.TempDir()
 	p := openPuzzles(t, folder, false)
 	mustGive(t, p, []trial{
-		{`visit("p-split.6.t1t2t3d1d8").then(() => visit("puzzles"))`, "1 question is still unanswered"},
+		{`resume("p-split.6.t1t2t3d1d8").then(() => visit("puzzles"))`, "1 question is still unanswered"},
 		{open("Ida", "majority"), "the work here has no name yet"},
 		{`click("Both are mine")`, "2 of 18 solved"},
 		{open("Olaf", "term"), "belongs to Olaf, and the work here is Ida's"},
@@ -178,6 +231,8 @@ func TestPuzzlesOnASharedComputer(t *testing.T) {
 		{typeName("Ida"), "Switch to Ida"},
 		{`click("Save for your teacher")`, "Not saved"},
 		{typeName("Kim"), "Switch to Kim"},
+		{`click("Save for your teacher")`, "Not saved: the work here is Olaf's"},
+		{`named("It is mine: save as Kim").textContent + ` + file, `"student": "Olaf"`},
 		{`click("Switch to Kim")`, "0 of 18 solved"},
 	})
 	mustGive(t, openPuzzles(t, folder, false), []trial{
@@ -192,7 +247,7 @@ func TestPuzzlesAreAccessible(t *testing.T) {
 		p.Resize(width, 768)
 		for _, script := range []string{
 			`visit("p-elect")`, `visit("p-erase.11.d1i0t4d8d9d7d10d11i4t1k13")`, `click("State")`,
-			`visit("p-save.18.t1n17")`, `visit("p-stale.6.e0d1d3t1d5d6")`,
+			`visit("p-save.18.t1n17")`, `resume("p-stale.6.e0d1d3t1d5d6")`,
 			`(document.querySelector("[type=radio]").click(), click("Answer"))`, `visit("puzzles")`,
 		} {
 			browser.Eval[string](p, script)

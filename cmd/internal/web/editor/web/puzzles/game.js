@@ -17,6 +17,8 @@ export class Game {
     this.clicks = clicks;
     this.frames = frames;
     this.isSolution = scene !== puzzle.id;
+    this.isOwn = !this.isSolution && !clicks; // the student has made all its clicks
+    this.hasMoved = false; // she has added to them since it was opened
     this.hasDropped = false; // steps are gone, to which the browser's Back must return
     this.note = ""; // why the last click has made no step
     this.at = 0;
@@ -41,6 +43,15 @@ export class Game {
     return this.clicks ? `${this.scene}.${step}.${this.clicks}` : `${this.scene}.${step}`;
   }
 
+  /**
+   * isRunOf says whether an address has the same clicks, at whichever step.
+   * @param {string} address
+   */
+  isRunOf(address = "") {
+    const [scene, , clicks = ""] = address.split(".");
+    return scene === this.scene && clicks === this.clicks;
+  }
+
   /** @param {string} press */
   allows(press) {
     return this.puzzle.allowed.includes(press) && !this.frame.goal.end;
@@ -59,21 +70,23 @@ export class Game {
     this.note = answer.note ?? "";
     if (answer.frames || !drops) this.clicks = answer.clicks;
     if (!answer.frames) return;
+    if (this.at === 0 && !this.isSolution) this.isOwn = true; // no click of a link is left
+    this.hasMoved = true;
     this.hasDropped = drops;
     this.frames.splice(answer.from, Infinity, ...answer.frames);
     this.at = this.frames.length - 1;
   }
 
-  /** next repeats no move that was taken back, except in a shown solution. */
+  /** next repeats no move that was taken back, except in a shown solution or a link. */
   async next() {
     const ahead = this.frames[this.at + 1];
-    if (ahead && (this.isSolution || !ahead.own)) this.redo();
+    if (ahead && (!this.isOwn || !ahead.own)) this.redo();
     else await this.send({ do: "next" });
   }
 
   async runOn() {
     const stops = (/** @type {number} */ i) => this.frames[i].decided || !this.frames[i + 1] || this.frames[i + 1].own;
-    const stop = this.isSolution ? this.frames.findIndex((_, i) => i > this.at && stops(i)) : -1;
+    const stop = this.isOwn ? -1 : this.frames.findIndex((_, i) => i > this.at && stops(i));
     if (stop < 0) await this.send({ do: "run" });
     else this.go(stop);
   }

@@ -6,8 +6,8 @@ import { button } from "../stage/parts.js";
 
 /** @typedef {import("./types.js").Puzzle} Puzzle */
 /**
- * @typedef {{puzzle: Puzzle, verdict: import("./types.js").Verdict, isSolution: boolean, isAsking: boolean,
- *   isAnswered: boolean, hint: number, onward: {words: string, href: string}}} View
+ * @typedef {{puzzle: Puzzle, verdict: import("./types.js").Verdict, isSolution: boolean, isOwn: boolean,
+ *   isAsking: boolean, isAnswered: boolean, hint: number, onward: {words: string, href: string}}} View
  */
 
 const MOVES = { remove: "remove nodes", veto: "veto", amend: "amend once", retry: "retry", snapshot: "take snapshots",
@@ -15,7 +15,10 @@ const MOVES = { remove: "remove nodes", veto: "veto", amend: "amend once", retry
   drop: "deliver and drop messages" };
 
 export class Goal {
-  /** @param {{hint: (n: number) => void, ask: (is: boolean) => void, leaveDeadEnd: () => void}} hooks */
+  /**
+   * @param {{hint: (n: number) => void, ask: (is: boolean) => void, leaveDeadEnd: () => void,
+   *   useSolution: () => void}} hooks
+   */
   constructor(hooks) {
     this.hooks = hooks;
     this.task = h("div.puzzle-task");
@@ -27,8 +30,8 @@ export class Goal {
 
   /** @param {View} view */
   show(view) {
-    const { puzzle, verdict, isSolution } = view;
-    this.el.classList.toggle("solved", Boolean(verdict.solved) && !isSolution);
+    const { puzzle, verdict, isOwn } = view;
+    this.el.classList.toggle("solved", Boolean(verdict.solved) && isOwn);
     this.el.classList.toggle("dead", Boolean(verdict.deadEnd));
     put(this.task, h("p", {}, puzzle.task), h("small", {}, `Raft paper, ${puzzle.paper}`));
     put(this.ticks, verdict.ticks.map(({ text, held, now }) => h("li", {}, sign(held ? "yes" : ""),
@@ -41,15 +44,16 @@ export class Goal {
 
   /** @param {View} view */
   advice(view) {
-    const { puzzle, verdict, isSolution, hint } = view;
+    const { puzzle, verdict, isSolution, isOwn, hint } = view;
     if (verdict.deadEnd) {
       return side("A dead end", `${verdict.deadEnd} The cause may be several moves back.`,
         button("", "Undo move", this.hooks.leaveDeadEnd));
     }
-    if (isSolution) {
+    if (!isOwn) {
       const state = verdict.solved ? "Goal reached." : "Click “Next” to step through it.";
-      return side("A solution", `${state} Watching does not count as solving the puzzle.`,
-        h("a.btn", { href: `#stage=${puzzle.id}` }, "Try it yourself"));
+      const tryIt = h("a.btn", { href: `#stage=${puzzle.id}` }, "Try it yourself");
+      if (isSolution) return side("A solution", `${state} Watching does not count as solving the puzzle.`, tryIt);
+      return side("From a link", `${state} These moves, and any that you add, do not count as your work.`, tryIt);
     }
     if (verdict.solved) return this.success(view);
     if (verdict.end) return side("Not solved", "Play ends at the violation.", button("", "Undo move", this.hooks.leaveDeadEnd));
@@ -77,7 +81,7 @@ export class Goal {
     const key = isLast ? "hint" : "earlier";
     const title = "Your submission will show that you viewed it";
     return side(`Hint ${n} of ${hints.length}`, hints[n - 1],
-      isLast && h("a.btn", { href: `#stage=${solution}`, title }, "Show the solution"),
+      isLast && h("a.btn", { href: `#stage=${solution}`, title, onclick: this.hooks.useSolution }, "Show the solution"),
       button(".plain", n > 1 ? "Earlier" : "Hide", () => this.hooks.hint(n - 1), { "data-key": key }),
       !isLast && button("", "More", () => this.hooks.hint(n + 1), { "data-key": "hint" }));
   }

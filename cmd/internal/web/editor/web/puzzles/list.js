@@ -21,19 +21,23 @@ export class PuzzleList {
     this.status = h("p", { role: "status" });
     this.name = h("input", { type: "text", required: true, pattern: ".*\\S.*", maxlength: 100, autocomplete: "name" });
     this.name.addEventListener("input", () => this.showStudents());
-    this.students = new Students((question, file) => this.choose(question, file));
+    this.students = new Students((question, file) => this.choose(question, file), () => this.save(true));
     this.unanswered = h("p.puzzle-unanswered");
     this.saver = h("button.btn", {}, "Save for your teacher");
     this.exercises = { hasWork: () => false, open: () => {} }; // a page that has exercises replaces this
     const openExercises = () => this.exercises.open();
     this.toExercises = h("button.link", { type: "button", onclick: openExercises }, "Save your exercises too");
     this.picker = h("input", { type: "file", accept: ".json", hidden: true, onchange: () => this.open() });
+    const onsubmit = (/** @type {Event} */ e) => {
+      e.preventDefault();
+      this.save(false);
+    };
     this.el = h("main.puzzle-list", { tabindex: -1 },
       h("header", {}, h("h2", {}, "You control the network and the clocks."),
         h("p", {}, "The nodes run real Raft. Steer them into states that sound impossible. Every move can be undone. " +
           "Section numbers refer to the extended Raft paper.")),
       this.groups,
-      h("form", { onsubmit: (/** @type {Event} */ e) => this.save(e) },
+      h("form", { onsubmit },
         this.sum, button("", "Open a saved file", () => this.picker.click()), this.picker,
         h("label", {}, "Your name", this.name), this.saver,
         h("p", {}, "Exercises and puzzles are saved as separate files. ", this.toExercises),
@@ -72,11 +76,16 @@ export class PuzzleList {
       h("small", {}, paper, h("em", {}, statusOf(standing, isNext))));
   }
 
-  /** @param {Event} e */
-  async save(e) {
-    e.preventDefault();
+  /** @param {boolean} renames whether the student has confirmed that the work under another name is hers */
+  async save(renames) {
     const student = this.name.value.trim();
-    const merged = await this.progress.sync({ student });
+    const merged = await this.progress.sync({ student, renames });
+    const owner = this.progress.now.student;
+    const mayRename = merged ? merged.mayRename : owner && owner !== student && !renames; // the engine may have stopped
+    if (mayRename) {
+      this.say(`Not saved: the work here is ${owner}'s. Switching keeps it under that name.`, { student });
+      return;
+    }
     if (merged?.offer) {
       this.say(`Not saved: ${student} has other work on this computer. Switch to it first.`);
       return;
@@ -135,8 +144,9 @@ export class PuzzleList {
  * @param {boolean} hasSwitched
  * @param {{name: string}} [file]
  */
-function outcomeOf({ student, notOpened }, hasSwitched, file) {
+function outcomeOf({ student, notOpened, added }, hasSwitched, file) {
   const switched = hasSwitched ? `Switched to ${nameOf(student)}. ` : "";
+  if (notOpened && !added) return `${switched}Nothing was added from ${file.name}: ${notOpened}.`;
   if (notOpened) return `${switched}${file.name} could only be partly read: ${notOpened}. The readable part was added.`;
   return file ? `${switched}${file.name} was added to your progress.` : switched;
 }

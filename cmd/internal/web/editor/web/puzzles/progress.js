@@ -112,7 +112,7 @@ export class Progress {
 
   /**
    * sync stores the changes, and takes in those of other tabs. It gives nothing if the engine does not answer.
-   * @param {{opened?: string, student?: string, switchTo?: string}} [more]
+   * @param {{opened?: string, student?: string, renames?: boolean, switchTo?: string}} [more]
    */
   sync(more) {
     clearTimeout(this.timer);

@@ -3,7 +3,7 @@
 
 import { h, patch, put, setText } from "../../../shared/dom.js";
 import { StageCard } from "../stage/card.js";
-import { keepingFocus, sentenceOf } from "../stage/parts.js";
+import { copyLinkButton, keepingFocus, sentenceOf } from "../stage/parts.js";
 import { Game } from "./game.js";
 import { Goal } from "./goal.js";
 import { PuzzleList } from "./list.js";
@@ -49,7 +49,8 @@ export class Puzzles {
     this.progress = new Progress(merge, (isNews) => (isNews || !this.game && !this.visits) && this.show());
     this.list = new PuzzleList(this.progress);
     this.goal = new Goal({ hint: (n) => this.showHint(n), ask: (is) => this.showQuestion(is),
-      leaveDeadEnd: () => this.play((game) => game.leaveDeadEnd()) });
+      leaveDeadEnd: () => this.play((game) => game.leaveDeadEnd()),
+      useSolution: () => this.progress.add({ puzzle: this.game.puzzle.id, solutionUsed: true }) });
     const refuse = (/** @type {string} */ why) => this.play((game) => (game.note = why));
     this.nodes = new Nodes({ press, refuse, choose: (chosen) => this.choose(chosen),
       open: () => this.openCard(this.card.shows === "node" ? "" : "node") });
@@ -60,12 +61,13 @@ export class Puzzles {
 
     this.heading = h("h1", {}, "Raft puzzles");
     this.links = h("nav", { "aria-label": "Puzzles" });
+    this.copy = copyLinkButton();
     this.alert = h("p.puzzle-alert", { role: "alert" });
     this.board = h("main.puzzle-board", {},
       this.goal.el, this.nodes.el, this.nodes.logs, this.card.el, this.messages.el, this.question.el);
     this.body = h("div.puzzle-body", {}, h("main", {}, "Starting nodes …"));
     this.el = h("div.stage.puzzles", {},
-      h("header.bar", {}, brand, this.heading, h("span.gap"), this.links), this.alert, this.body);
+      h("header.bar", {}, brand, this.heading, h("span.gap"), this.links, this.copy), this.alert, this.body);
   }
 
   /**
@@ -101,10 +103,11 @@ export class Puzzles {
       const puzzle = this.all.find((p) => p.id === scene || p.solution.startsWith(`${scene}.`));
       if (!puzzle) throw new Error(`unknown puzzle “${scene.slice(0, 40)}”. Choose one from the list`);
       this.game = new Game(this.ask, puzzle, await this.ask({ do: "open", address, stage: this.stage }));
+      this.game.isOwn ||= this.isStored(this.game) || history.state === this.markOf(this.game);
+      if (this.game.isOwn && this.game.clicks) this.writeAddress(this.game);
       if (puzzle !== before?.puzzle) this.chosen = this.hint = 0;
       this.isAsking = true;
       this.card.open("");
-      await this.keep();
       this.show();
       this.el.scrollTop = 0;
       this.home.focus({ preventScroll: true });
@@ -122,22 +125,42 @@ export class Puzzles {
       const isAnswered = Boolean(this.progress.of(game.puzzle).answer);
       this.isAsking = !wasSolved || this.isAsking && !isAnswered;
       this.card.open(""); // it covers the logs, which show what a click does
-      if (this.el.isConnected && !this.visits) this.addressBar.write(game.address(), game.hasDropped);
-      game.hasDropped = false;
+      this.writeAddress(game);
       await this.keep();
       if (game.frame.goal.solved && !wasSolved) this.goal.el.scrollIntoView({ block: "nearest" });
     });
   }
 
-  /** keep stores a solved puzzle before the page calls it solved. */
+  /** @param {Game} game */
+  writeAddress(game) {
+    const mark = game.isOwn ? this.markOf(game) : null;
+    if (this.el.isConnected && !this.visits) this.addressBar.write(game.address(), game.hasDropped, mark);
+    game.hasDropped = false;
+  }
+
+  /**
+   * markOf returns what the browser's history keeps with a student's own run. It is not part of a link, but it
+   * outlasts a reload and the Back button.
+   * @param {Game} game
+   */
+  markOf({ scene, clicks }) {
+    return JSON.stringify([this.progress.now.student, scene, clicks]);
+  }
+
+  /** @param {Game} game */
+  isStored(game) {
+    return game.isRunOf(this.progress.of(game.puzzle).address);
+  }
+
+  /** keep stores a solved puzzle before the page calls it solved. Stepping through an earlier run replaces no attempt. */
   async keep() {
     const { game, progress } = this;
     const { puzzle, solved, solutionUsed } = progress.of(game.puzzle);
     const solving = game.frames.findIndex((f) => f.goal.solved);
     if (game.isSolution && !solutionUsed) await progress.add({ puzzle, solutionUsed: true });
-    if (game.isSolution || solved) return;
+    if (!game.isOwn || solved) return;
     if (solving >= 0) await progress.add({ puzzle, address: game.address(solving) });
-    else if (game.clicks) progress.addSoon({ puzzle, address: game.address() });
+    else if (game.hasMoved || game.clicks && this.isStored(game)) progress.addSoon({ puzzle, address: game.address() });
   }
 
   /** @param {KeyboardEvent} e */
@@ -201,6 +224,7 @@ export class Puzzles {
     const parts = game ? [this.board, this.steps.el] : [this.list.el];
     document.title = `${title} · Parley`;
     setText(this.heading, title);
+    this.copy.hidden = !game;
     setText(this.alert, this.error || problem && `Your progress is not being saved: ${problem}.`);
     keepingFocus(this.el, () => {
       if (!parts[0].isConnected) put(this.body, parts);
@@ -225,12 +249,13 @@ export class Puzzles {
 
   /** @param {Game} game */
   showGame(game) {
-    const { puzzle, frame, frames, at, isSolution } = game;
+    const { puzzle, frame, frames, at, isSolution, isOwn } = game;
     const { answer = "" } = this.progress.of(puzzle);
-    const isAsking = !isSolution && Boolean(frame.goal.solved && (frame.goal.end || this.isAsking));
+    const isAsking = isOwn && Boolean(frame.goal.solved && (frame.goal.end || this.isAsking));
     const next = this.all[this.all.indexOf(puzzle) + 1];
     const onward = { words: next ? "Next puzzle" : "All puzzles", href: next ? this.progress.linkTo(next) : LIST };
-    this.goal.show({ puzzle, verdict: frame.goal, isSolution, isAsking, isAnswered: !!answer, hint: this.hint, onward });
+    this.goal.show({ puzzle, verdict: frame.goal, isSolution, isOwn, isAsking, isAnswered: !!answer,
+      hint: this.hint, onward });
     this.nodes.show(game, this.chosen);
     this.nodes.logs.hidden = Boolean(this.card.shows);
     this.card.show({ frames, at, whole: frame, chosen: this.chosen, isLocked: !game.allows("drop") });

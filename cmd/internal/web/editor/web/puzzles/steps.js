@@ -35,7 +35,8 @@ export class Steps {
     this.frame = game.frame;
     fitSentence(this.sentence);
     setText(this.note, goal.end ? "The puzzle ends here." : game.note);
-    setText(this.hint, game.isSolution && hasLater ? "Next plays the next step of the solution." : whatNext(game.frame));
+    const replayed = game.isSolution ? "solution" : "link";
+    setText(this.hint, !game.isOwn && hasLater ? `Next plays the next step of the ${replayed}.` : whatNext(game.frame));
     this.redo.hidden = !hasLater || game.isSolution;
     this.undo.disabled = this.back.disabled = game.at === 0;
     this.run.disabled = this.next.disabled = Boolean(goal.end);

@@ -5,7 +5,7 @@ import { button } from "../stage/parts.js";
 
 /** @typedef {{switchTo?: string, student?: string}} Choice */
 /** @typedef {{name: string, text: string}} Opened */
-/** @typedef {{student: string, file: Opened}} Offer */
+/** @typedef {{student: string, file?: Opened}} Offer */
 
 /** @param {string} student */
 export function nameOf(student) {
@@ -13,11 +13,15 @@ export function nameOf(student) {
 }
 
 export class Students {
-  /** @param {(choice: Choice, file?: Opened) => void} choose */
-  constructor(choose) {
+  /**
+   * @param {(choice: Choice, file?: Opened) => void} choose
+   * @param {() => void} rename saves the work under the typed name
+   */
+  constructor(choose, rename) {
     this.choose = choose;
+    this.rename = rename;
     /** @type {Offer | undefined} */
-    this.offer = undefined; // a file with another name, which is not opened yet
+    this.offer = undefined; // another name, in a file or typed, which is not taken yet
     this.shown = "";
     this.el = h("p.puzzle-students");
   }
@@ -27,6 +31,7 @@ export class Students {
    * @param {string} typed
    */
   show({ student, others = [] }, typed) {
+    if (this.offer && !this.offer.file && this.offer.student !== typed) this.offer = undefined;
     const { offer } = this;
     const newcomers = [offer?.student, student && typed].filter((name) => name && name !== student);
     const names = [...new Set([...newcomers, ...others])];
@@ -39,6 +44,7 @@ export class Students {
     });
     const canClaim = Boolean(offer) && !student && !others.includes(offer.student);
     const claim = () => this.choose({ student: offer.student }, offer.file);
-    put(this.el, switches, canClaim && button("", "Both are mine", claim));
+    put(this.el, switches, canClaim && button("", "Both are mine", claim),
+      offer && !offer.file && button("", `It is mine: save as ${offer.student}`, this.rename));
   }
 }

@@ -27,17 +27,20 @@ export class AddressBar {
    * write tries until the address is there, since browsers refuse it for a while when a key is held down.
    * @param {string | null} address null for the page without the stage
    * @param {boolean} keepsOld whether the browser's Back must return to the present address
+   * @param {string | null} state what the browser's history keeps with it
    */
-  write(address, keepsOld) {
+  write(address, keepsOld, state = null) {
     const hash = address === null ? "" : `#stage=${address}`;
     clearTimeout(this.retry);
     this.needsEntry ||= keepsOld;
     try {
-      if (location.hash !== hash) history[this.needsEntry ? "pushState" : "replaceState"](null, "", location.href.split("#")[0] + hash);
+      const url = location.href.split("#")[0] + hash;
+      if (location.hash !== hash) history[this.needsEntry ? "pushState" : "replaceState"](state, "", url);
+      else if (history.state !== state) history.replaceState(state, "", url);
     } catch {
       // Some browsers refuse with an error, and others silently.
     }
     if (location.hash === hash) this.needsEntry = false;
-    else this.retry = setTimeout(() => this.write(address, false), RETRY);
+    else this.retry = setTimeout(() => this.write(address, false, state), RETRY);
   }
 }

@@ -1,6 +1,8 @@
 // What the lecture and the puzzles both use.
 
-import { h } from "../../../shared/dom.js";
+import { h, setText } from "../../../shared/dom.js";
+
+const COPIED_FOR = 2000; // ms
 
 /**
  * sentenceOf gives an error its capital letter and its full stop.
@@ -18,6 +20,21 @@ export function sentenceOf({ message }) {
  */
 export function button(classes, words, onclick, props) {
   return h(`button.btn${classes}`, { type: "button", onclick, ...props }, words);
+}
+
+/** copyLinkButton returns a button that copies the page's address, which names the moment that is shown. */
+export function copyLinkButton() {
+  const words = "Copy link";
+  const el = button(".copy-link", words, async () => {
+    const isCopied = await navigator.clipboard?.writeText(location.href).then(() => true, () => false);
+    if (!isCopied) {
+      prompt("Copy this link:", location.href); // a page from an http address has no clipboard
+      return;
+    }
+    setText(el, "Copied");
+    setTimeout(() => setText(el, words), COPIED_FOR);
+  }, { "aria-live": "polite" });
+  return el;
 }
 
 /** @typedef {{press?: object | false, why: string}} Offer a click, or why it is not possible */

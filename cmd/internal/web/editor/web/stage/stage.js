@@ -10,7 +10,7 @@ import { StageCard, flightsOf } from "./card.js";
 import { clientOf } from "./client.js";
 import { COLUMNS, keyOf, leaderIn, logsOf } from "./logs.js";
 import { ABOUT_MEMBERS, changeOf, fittedColumns, removedAt } from "./members.js";
-import { button, fitSentence, sentenceOf, showOffer } from "./parts.js";
+import { button, copyLinkButton, fitSentence, sentenceOf, showOffer } from "./parts.js";
 import { NEEDS_ALL_RULES, RuleLabel } from "./rules.js";
 import { compactionOf } from "./snapshots.js";
 import { Timers } from "./timers.js";
@@ -108,7 +108,7 @@ export class Stage {
     this.el = h("div.stage", {},
       h("header.bar", {}, brand(), h("h1", {}, "Raft visualizer"), h("span.gap"),
         h("label", {}, "Scene", this.scenes), h("label", {}, "Nodes", this.size), h("label", {}, "Rules", this.rules),
-        button("", "Start again", () => this.beginFree()), h("a.btn", { href: LIST }, "Puzzles")),
+        button("", "Start again", () => this.beginFree()), h("a.btn", { href: LIST }, "Puzzles"), copyLinkButton()),
       h("main", {},
         h("section.card.stage-net", { "aria-label": "The nodes" }, this.rule.el, this.timers.el, this.picture,
           h("div.stage-presses", {}, h("p", {}, this.owner, this.state, h("span", {}, "Click a node, link or arrow.")),
