@@ -177,13 +177,7 @@ func (l *Places) splice(e *Edit, removed map[string]bool) (splice, error) {
 		from = l.offset(parent.Entries[i].From)
 		return from, max(from, l.offset(parent.Entries[i].To))
 	}
-	end := func(i int) int { // without brackets, a comment after an entry belongs to this entry
-		_, to := value(i)
-		if rest, _, _ := strings.Cut(l.text[to:], "\n"); !flow {
-			to += len(rest)
-		}
-		return to
-	}
+	end := func(i int) int { return l.endOf(parent.Entries[i], flow) }
 	followed := i >= 0 && slices.ContainsFunc(parent.Entries[i+1:], func(x syntax.Entry) bool { // a key or an item after this one stays
 		return !removed[strings.Join(append(slices.Clone(e.Path[:last]), x.Key), "\x00")]
 	})
@@ -231,6 +225,15 @@ func (l *Places) splice(e *Edit, removed map[string]bool) (splice, error) {
 	}
 	_, to := value(0)
 	return splice{start(0), to, "{}"}, nil
+}
+
+// endOf returns where the text of an entry ends. Without brackets, a comment after an entry belongs to this entry.
+func (l *Places) endOf(e syntax.Entry, flow bool) int {
+	to := max(l.offset(e.From), l.offset(e.To))
+	if rest, _, _ := strings.Cut(l.text[to:], "\n"); !flow {
+		to += len(rest)
+	}
+	return to
 }
 
 // layout reports whether a mapping or a list is written in brackets, which YAML calls flow style.

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
@@ -51,6 +52,16 @@ type stream struct {
 
 // planOfRound returns the name of the plan that a round proposes. Rounds count from 0, and plans from 1.
 func planOfRound(name string, round int) string { return fmt.Sprint(name, "-", round+1) }
+
+// StreamOf returns the [PlanKey] of the stream that a round's plan is named after.
+func StreamOf(plan string) string { return PlanKey(plan[:max(0, strings.LastIndexByte(plan, '-'))]) }
+
+// NamesAnyPlan reports whether a step is about one of some plans or streams, which are given by [PlanKey].
+func NamesAnyPlan(step *syntax.Node, keys map[string]bool) bool {
+	return slices.ContainsFunc(step.Entries, func(e syntax.Entry) bool {
+		return syntax.IsAmong(e.Key, planKeysOfMoves) && keys[PlanKey(e.Value.Text)]
+	})
+}
 
 // streamsOf returns the streams of a file, by the [PlanKey] of their names.
 func streamsOf(root *syntax.Node) map[string]stream {

@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -46,6 +47,7 @@ func MeaningOf(t *testing.T, text string) string {
 		t.Fatalf("%v\nin\n%s", err, text)
 	}
 	s.Warnings = nil
+	slices.SortFunc(s.Plans, func(a, b model.Plan) int { return strings.Compare(a.ID, b.ID) })
 	b, err := json.Marshal(s)
 	if err != nil {
 		t.Fatal(err)

@@ -57,7 +57,7 @@ script:
   - {at: 0s, propose: aid, by: a, repeat: 4, every: 10s}
 `
 	got := printed(t, file, explain(t, testPlayer{t: t}, file, why.Options{Plan: "aid-2"}))
-	wantInOrder(t, got, "-:8: first write out its 4 rounds", "aid-2: {terms: {tons: 5}},\n", "aid-2: {terms: {tons: 4}},\n")
+	wantInOrder(t, got, "-:8: first write out its 4 rounds", "aid-2: {terms: {tons: 5}}\n", "aid-2: {terms: {tons: 4}}\n")
 	if strings.Contains(got, "aid-3: {") {
 		t.Errorf("another plan has a line in\n%s", got)
 	}
