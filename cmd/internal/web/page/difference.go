@@ -50,9 +50,13 @@ func differenceOf(runs []*Run, films []filmRun) *difference {
 		sides[i].label, sides[i].where = labelOf(run, runs)
 	}
 	all := pairsOf(sides)
-	differing := differingPairs(all)
+	rest := withoutCutShort(sides, all)
+	differing := differingPairs(rest)
 	d := &difference{}
 	d.describe(sides, differing, len(all))
+	if len(rest) < len(all) {
+		d.Text += " One run stops before an agreement reaches the end that it has in the other."
+	}
 	d.parting = partingOf(sides, differing, true)
 	if d.Steps != [2]int{} {
 		d.Political = new(partingOf(sides, differing, false))
@@ -74,6 +78,50 @@ func pairsOf(sides [2]*side) (all []*pair) {
 		}
 	}
 	return all
+}
+
+// withoutCutShort leaves out the agreements that are over in only one run because the other run stops too early.
+// It lets time pass after both records, and compares the agreements again.
+func withoutCutShort(sides [2]*side, all []*pair) []*pair {
+	if !slices.ContainsFunc(all, (*pair).isOverInOneRun) {
+		return all
+	}
+	end := max(sides[0].Report.EndedAt, sides[1].Report.EndedAt)
+	for _, p := range all {
+		if p.isOverInOneRun() { // a delayed agreement ends later
+			end = max(end, p.ends[0].View.Agreement.Until, p.ends[1].View.Agreement.Until)
+		}
+	}
+	var later [2]*terms.State
+	for i, s := range sides {
+		later[i] = account.StateWithout(&s.Scenario.Charter, s.Report.Record, func(*terms.Entry) bool { return false }, end+1)
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(p *pair) bool {
+		if !p.isOverInOneRun() {
+			return false
+		}
+		a, isInFirst := later[0].Plan(p.id)
+		b, isInSecond := later[1].Plan(p.id)
+		if !isInFirst || !isInSecond || !isOver(a.Agreement) || !isOver(b.Agreement) {
+			return false
+		}
+		isUnchanged := account.Compare(&a, &b) == account.Unchanged && account.Compare(&b, &a) == account.Unchanged
+		return isUnchanged && lastEquallyLong(a.Agreement, b.Agreement)
+	})
+}
+
+func isOver(a *terms.Agreement) bool {
+	return a != nil && (a.Status == terms.Expired || a.Status == terms.Collapsed)
+}
+
+func (p *pair) isOverInOneRun() bool {
+	a, b := p.end(0).View.Agreement, p.end(1).View.Agreement
+	return a != nil && b != nil && isOver(a) != isOver(b)
+}
+
+// lastEquallyLong reports whether two agreements end together, or differ only by a delay.
+func lastEquallyLong(a, b *terms.Agreement) bool {
+	return a.Until == b.Until || a.Until.Sub(a.Since) == b.Until.Sub(b.Since)
 }
 
 // differingPairs returns the plans that end differently. Those that only fail in different ways come last.
@@ -101,8 +149,7 @@ func haveOtherLengths(a, b *terms.PlanView) bool {
 	if x == nil || y == nil || x.Status != terms.InForce || y.Status != terms.InForce {
 		return false
 	}
-	isOnlyDelayed := x.Until.Sub(x.Since) == y.Until.Sub(y.Since) || x.Extensions != y.Extensions
-	return x.Until != y.Until && !isOnlyDelayed
+	return x.Extensions == y.Extensions && !lastEquallyLong(x, y)
 }
 
 // end returns the account of the plan in one run. A plan that the scenario lacks was never proposed.

@@ -89,6 +89,28 @@ func TestComparisons(t *testing.T) {
 	}
 }
 
+func TestALongerRunIsNoOtherEnding(t *testing.T) {
+	const truce = "format: 2\ncapitals: [a, b, c]\nscript:\n  - {at: day 1, propose: truce, lasts: 40d, by: everyone}\n"
+	const later = "  - {at: day 50, say: hello, by: a}\n"
+	for name, c := range map[string]struct {
+		other   string
+		differs bool
+	}{
+		"the same truce":  {truce, false},
+		"a delayed truce": {strings.Replace(truce, "day 1", "day 3", 1), false},
+		"a shorter truce": {strings.Replace(truce, "40d", "30d", 1), true},
+		"a longer truce":  {strings.Replace(truce, "40d", "45d", 1), true},
+		"a denunciation":  {truce + "  - {at: day 9, denounce: truce, by: [a, b]}\n", true},
+	} {
+		short, long := play(t, "a.yaml", []byte(truce)), play(t, "b.yaml", []byte(c.other+later))
+		for _, d := range []*difference{compared(short, long), compared(long, short)} {
+			if (d.Plan != "") != c.differs || strings.Contains(d.Text, "One run stops") == c.differs {
+				t.Errorf("%s: %s", name, d.Text)
+			}
+		}
+	}
+}
+
 // variantOf returns a story without its faults, under another rule, or without one of its votes.
 func variantOf(seed uint64) string {
 	story, random := grown.Several(seed), rand.New(rand.NewPCG(seed, 1))
