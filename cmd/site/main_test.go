@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -75,6 +76,17 @@ func TestSite(t *testing.T) {
 		browser.Eval[int](p, `(parley.workbench.forget(), document.querySelector(".stored button").click(), parley.workbench.keep(), 0)`)
 		if browser.Eval[bool](p, stored+` || parley.workbench.editor.text.includes("a secret")`) {
 			t.Error("the browser still has a file that was forgotten")
+		}
+	})
+	t.Run("Paste", func(t *testing.T) {
+		const nameless = "format: 2\ncapitals: [a, b, c]\nscript:\n  - {at: day 1, propose: aid, by: a}\n"
+		p := openText(t, "file://"+file, 1440, 900, false)
+		p.Await(`document.body.classList.contains("ready")`)
+		p.Copy(nameless)
+		p.Press("paste")
+		p.Await(fmt.Sprintf(`parley.workbench.editor.text === %q || document.querySelector("dialog[open]") !== null`, nameless))
+		if got := browser.Eval[string](p, `parley.workbench.editor.text`); got != nameless {
+			t.Errorf("the pasted scenario has not opened:\n%s", got)
 		}
 	})
 	t.Run("Leaders", func(t *testing.T) { testLeaders(t, "file://"+file) })

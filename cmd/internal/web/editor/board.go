@@ -257,7 +257,7 @@ func textOf(c *recap.Conference, plan string) []terms.Setting {
 }
 
 func tabOf(c *recap.Conference, plan string) tab {
-	t := tab{Plan: plan, Title: c.Wording.Title(plan), Badge: "NOT PROPOSED", Symbol: recap.None, Working: c.Scenario.Plan(plan).Working}
+	t := tab{Plan: plan, Title: c.Wording.NamingRounds().Title(plan), Badge: "NOT PROPOSED", Symbol: recap.None, Working: c.Scenario.Plan(plan).Working}
 	if t.Proposed = c.State.Version(plan) > 0; t.Proposed {
 		m := c.Standing(plan, true)
 		t.Title, t.Badge, t.Symbol, t.Note = m.Title, m.Badge, m.BadgeSymbol, note(c, plan)

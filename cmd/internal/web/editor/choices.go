@@ -44,7 +44,7 @@ type voteHandle struct {
 }
 
 func (q *question) planChoices() []planChoice {
-	words, all := wording.WordsIn(q.s), []planChoice{}
+	words, all := wording.WordsIn(q.s).NamingRounds(), []planChoice{}
 	byProcedure := map[string][]voteHandle{}
 	for _, plan := range q.s.Plans {
 		procedure := plan.Draft.Procedure

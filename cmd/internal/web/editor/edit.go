@@ -69,8 +69,9 @@ func answerEdit(ctx context.Context, q *question, progress func(any)) (map[strin
 	default:
 		f, plan, err = editPlan(ctx, q, progress)
 	}
+	edited := q.s
 	if err == nil && (f.text != q.Text || f.err != nil) {
-		_, err = f.parse()
+		edited, err = f.parse()
 	}
 	if err != nil {
 		return nil, err
@@ -80,6 +81,9 @@ func answerEdit(ctx context.Context, q *question, progress func(any)) (map[strin
 	answer := map[string]string{"text": f.text}
 	if plan != "" && plan != c.Plan {
 		answer["plan"] = plan
+	}
+	if note := writtenOutNote(q.s, edited); note != "" {
+		answer["note"] = note
 	}
 	return answer, nil
 }

@@ -144,6 +144,18 @@ func TestOpen(t *testing.T) {
 	if got := open("a.txt", "scenario: a\r\ntitle: Zürich\r\n"); got["text"] != "scenario: a\ntitle: Zürich\n" || got["sheet"] != nil {
 		t.Errorf("a scenario from Windows: %v", got)
 	}
+	for _, nameless := range []string{
+		"format: 2\ncapitals: [a, b, c]\nscript:\n  - {at: day 1, propose: aid, by: a}\n",
+		`{"format": 2, "capitals": ["a", "b"], "script": [{"at": "day 1", "propose": "aid", "by": "a"}]}`,
+		"format: 2\ncapitals: [a, b]\nscript: [{at: day 1, propose: aid, by: nobody}]\n",
+		scenarios.Starter,
+	} {
+		for _, name := range []string{"", "a.txt"} {
+			if got := open(name, nameless); got["text"] != nameless || got["sheet"] != nil {
+				t.Errorf("%q does not open as a scenario: %v", nameless, got)
+			}
+		}
+	}
 	if got := open("", "Article\tValue\tDraft\tNorth\nTruce\tyes\tx\trefuses\n"); got["sheet"] != true || got["merged"] != nil || len(got["columns"].([]any)) != 4 {
 		t.Errorf("pasted cells: %v", got)
 	}

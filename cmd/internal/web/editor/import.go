@@ -13,6 +13,7 @@ import (
 	"github.com/parley-sim/parley/node/support/child"
 	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/lazy"
 	"github.com/parley-sim/parley/sim/mediation/grid"
 	"github.com/parley-sim/parley/sim/mediation/positions"
 	"github.com/parley-sim/parley/sim/mediation/workbook"
@@ -244,14 +245,23 @@ func sentenceOf(err error) string {
 	return text.UpperFirst(err.Error()) + "."
 }
 
+// scenarioKey matches a line that only a scenario has. Such a file opens with its mistakes, so that they can be corrected.
+var scenarioKey = lazy.Compile(`(?m)^(scenario|capitals):`)
+
 // scenarioIn returns the text of a file if it is a scenario, and else nil.
 func scenarioIn(name string, src []byte) *textfile.File {
 	f, err := textfile.Decode(src)
 	if err != nil || isWorkbook(name) {
 		return nil
 	}
+	if s, _ := parse(f.Text); s != nil {
+		return f
+	}
 	extension := strings.ToLower(path.Ext(name))
-	if _, headed := positions.Split(f.Text); headed && !strings.HasPrefix(f.Text, "scenario:") && !strings.Contains(f.Text, "\nscenario:") || extension != ".yaml" && extension != ".yml" && (extension == ".csv" || !strings.Contains(f.Text, "scenario:")) {
+	_, hasHeadings := positions.Split(f.Text)
+	isYAML := extension == ".yaml" || extension == ".yml"
+	isSheet := extension == ".csv" || !scenarioKey().MatchString(f.Text) && (hasHeadings || !isYAML)
+	if isSheet {
 		return nil
 	}
 	return f

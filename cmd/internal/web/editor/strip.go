@@ -3,6 +3,7 @@ package editor
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"time"
 
@@ -21,6 +22,8 @@ type outcomes struct {
 	Stretches []stretch `json:"stretches"`
 	IsWhole   bool      `json:"isWhole,omitempty"` // nothing more will be tried
 	HasGaps   bool      `json:"hasGaps,omitempty"` // some positions have no known outcome
+
+	Others []string `json:"others,omitempty"` // the ids of the other plans whose outcome depends on the position
 }
 
 // stretch has its times in seconds since the start.
@@ -36,11 +39,10 @@ type fate struct {
 	Sign  recap.Symbol `json:"sign"`
 }
 
-func fateOf(r *sim.Report, plan string) fate {
-	v := &r.Plans[slices.IndexFunc(r.Plans, func(v terms.PlanView) bool { return v.ID == plan })]
+func fateOf(r *sim.Report, v *terms.PlanView) fate {
 	switch a := v.Agreement; {
 	case v.Version == 0:
-		return fate{account.AbsenceIn(r.Timeline, plan).String(), recap.Open}
+		return fate{account.AbsenceIn(r.Timeline, v.ID).String(), recap.Open}
 	case v.Outcome == terms.Open:
 		return fate{"undecided", recap.Open}
 	case a == nil:
@@ -87,14 +89,14 @@ func (e *Engine) strip(ctx context.Context, q *question, withRaft bool, progress
 		}
 		outcome, err := d.fateAt(ctx, at)
 		if errors.Is(err, sim.ErrNeedsRaft) {
-			return outcomesOf(search, from, to, unit), nil
+			return d.outcomesOf(search, from, to, unit), nil
 		} else if err != nil {
 			return nil, err
 		}
 		search.Note(at, outcome)
-		progress(outcomesOf(search, from, to, unit)) // in a browser, this also lets a gesture in
+		progress(d.outcomesOf(search, from, to, unit)) // in a browser, this also lets a gesture in
 	}
-	whole := outcomesOf(search, from, to, unit)
+	whole := d.outcomesOf(search, from, to, unit)
 	whole.IsWhole = true
 	return whole, nil
 }
@@ -107,8 +109,8 @@ func finestUnit(s *model.Scenario) terms.Duration {
 	return terms.Minute
 }
 
-func outcomesOf(search *strip.Search[fate], from, to, unit terms.Duration) *outcomes {
-	o := &outcomes{Stretches: []stretch{}}
+func (d *drops) outcomesOf(search *strip.Search[fate], from, to, unit terms.Duration) *outcomes {
+	o := &outcomes{Stretches: []stretch{}, Others: slices.Sorted(maps.Keys(d.others))}
 	for _, s := range search.Stretches() {
 		o.Stretches = append(o.Stretches, stretch{int64(s.From), int64(s.To), s.Outcome})
 		o.HasGaps = o.HasGaps || s.From > from
@@ -126,6 +128,9 @@ type drops struct {
 	base     *sim.Report
 	player   *replays.Player
 	withRaft bool
+
+	first  map[string]fate // of each plan, at the first position that was played
+	others map[string]bool // the other plans that have had another fate since
 }
 
 func (e *Engine) newDrops(ctx context.Context, q *question, withRaft bool) (*drops, error) {
@@ -141,6 +146,7 @@ func (e *Engine) newDrops(ctx context.Context, q *question, withRaft bool) (*dro
 		return played.Report, nil
 	}
 	d := &drops{steps: q.steps(), gesture: q.gesture(), plan: q.Plan, base: run.Report, withRaft: withRaft}
+	d.first, d.others = map[string]fate{}, map[string]bool{}
 	d.player, err = replays.New(ctx, q.s, run.Report, replays.Options{Raft: onRaft, Brief: true})
 	return d, err
 }
@@ -168,7 +174,23 @@ func (d *drops) fateAt(ctx context.Context, at terms.Duration) (fate, error) {
 	if err != nil {
 		return fate{}, err
 	}
-	return fateOf(r, d.plan), nil
+	return d.note(r), nil
+}
+
+// note returns the fate of the strip's plan in a run, and records which other plans have changed theirs.
+func (d *drops) note(r *sim.Report) (own fate) {
+	for i := range r.Plans {
+		id, now := r.Plans[i].ID, fateOf(r, &r.Plans[i])
+		switch first, isKnown := d.first[id]; {
+		case id == d.plan:
+			own = now
+		case !isKnown:
+			d.first[id] = now
+		case now != first:
+			d.others[id] = true
+		}
+	}
+	return own
 }
 
 // moments returns the positions at which the dragged thing, or the end that it takes along, meets something else.

@@ -26,6 +26,7 @@ type strip struct {
 		Words    string
 	}
 	IsWhole, HasGaps bool
+	Others           []string
 }
 
 func stripOf(t *testing.T, e *editor.Engine, name, text, plan string, g object, from, to int) (s strip) {
@@ -144,6 +145,24 @@ func TestTheStripFlipsAtTheDeadline(t *testing.T) {
 	oneWay := strings.Replace(ownFiles["comments"], "isolate: south", "cut: {from: south, to: north}", 1)
 	if s := stripOf(t, newEngine(), "strip", oneWay, "truce", end, 2*day+60, 9*day); s.IsWhole || len(s.Stretches) > 0 {
 		t.Errorf("the model cannot play a one-way cut, but the strip is %+v", s)
+	}
+}
+
+func TestTheStripNamesOtherPlansThatChange(t *testing.T) {
+	const talks = `format: 2
+capitals: [a, b, c]
+procedure: {rule: unanimous, window: 5d}
+script:
+  - {at: day 1, propose: aid, by: everyone}
+  - {at: day 1, propose: truce, by: [a, b]}
+  - {at: day 2, isolate: c, for: 2d}
+  - {at: day 3, consent: truce, by: c}
+`
+	for plan, want := range map[string]string{"aid": "truce", "truce": ""} {
+		s := stripOf(t, newEngine(), "strip", talks, plan, object{"do": "end", "step": 2}, day+60, 9*day)
+		if got := strings.Join(s.Others, " "); got != want || !s.IsWhole {
+			t.Errorf("the strip of %s is %+v, want the other plans %q", plan, s, want)
+		}
 	}
 }
 

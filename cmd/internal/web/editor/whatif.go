@@ -104,7 +104,7 @@ func (e *Engine) whatIf(ctx context.Context, q *question) (*whatIf, error) {
 
 // makeGesture gives the question the text after its gesture.
 func (q *question) makeGesture(answer *whatIf) error {
-	g := q.gesture()
+	g, before := q.gesture(), q.s
 	room, err := q.makeRoom(&g)
 	if err != nil {
 		return err
@@ -131,7 +131,30 @@ func (q *question) makeGesture(answer *whatIf) error {
 	}
 	q.Text = changed.Text
 	q.read(q.readings)
+	answer.Note = strings.TrimSpace(writtenOutNote(before, changed.Scenario) + " " + answer.Note)
 	return nil
+}
+
+// repeatedSteps counts the steps of a file that stand for several rounds.
+func repeatedSteps(s *model.Scenario) (n int) {
+	for i := range s.Script {
+		if s.Script[i].Pos.Round == 1 {
+			n++
+		}
+	}
+	return n
+}
+
+// writtenOutNote says that an edit has replaced some repeated steps by their rounds, or returns "".
+func writtenOutNote(before, after *model.Scenario) string {
+	steps := repeatedSteps(before) - repeatedSteps(after)
+	switch {
+	case steps < 1:
+		return ""
+	case steps == 1:
+		return "A repeated step was written out, so each round now has its own step."
+	}
+	return fmt.Sprintf("%d repeated steps were written out, so each round now has its own step.", steps)
 }
 
 // alsoChanged names what a gesture on a vote changes beside that vote, or returns "".

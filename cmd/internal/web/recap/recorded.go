@@ -20,7 +20,7 @@ func (c *Conference) Words() wording.Words { return c.Wording }
 // fault that decided it. Unlike [Conference.Moment], it tells only the record, and supposes nothing.
 func (c *Conference) Recorded(v *terms.PlanView) Moment {
 	p := c.Wording.Book.Plan(v)
-	m := Moment{Time: c.Date(c.Time), At: int64(c.Time.Sub(c.Scenario.Start)), Plan: v.ID, Title: c.Wording.Title(v.ID), Parties: []Party{}, Text: []Row{}}
+	m := Moment{Time: c.Date(c.Time), At: int64(c.Time.Sub(c.Scenario.Start)), Plan: v.ID, Title: c.Wording.NamingRounds().Title(v.ID), Parties: []Party{}, Text: []Row{}}
 	if v.Version > 0 {
 		m.Text = c.rows(v)
 	}

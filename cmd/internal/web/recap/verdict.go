@@ -83,7 +83,11 @@ func (c *Conference) Standings(v *terms.PlanView, closed bool) []standing.Standi
 }
 
 // title returns the title of a plan's present text.
-func (c *Conference) title(plan string) string { return c.Book.Title(plan) }
+func (c *Conference) title(plan string) string {
+	book := *c.Book
+	book.Words = book.Words.NamingRounds()
+	return book.Title(plan)
+}
 
 func IsOver(a *terms.Agreement) bool { return standing.IsOver(a) }
 

@@ -417,13 +417,14 @@ class Workbench {
     return (this.edits = this.edits.then(() => this.attempt(async () => {
       const before = this.editor.text;
       const from = this.openFile.plan;
-      const { text, plan = from } = await this.ask("edit", { text: before, change: { plan: from, ...change } }, (verdict) => this.board.foresee(verdict)).catch((err) => {
+      const { text, note, plan = from } = await this.ask("edit", { text: before, change: { plan: from, ...change } }, (verdict) => this.board.foresee(verdict)).catch((err) => {
         this.board.show(); // a verdict can have come before the error
         throw err;
       });
       if (before !== this.editor.text) return;
       this.openFile.edited({ before, from, after: text, plan }, change.set);
       this.editor.replace(text);
+      if (note) this.notices.say(note);
       return changedLines(before, text)[0];
     })));
   }
@@ -616,10 +617,13 @@ class Workbench {
     });
   }
 
-  /** paste reads cells that are pasted outside a field. */
+  /** paste reads a scenario or cells that are pasted outside a field. */
   paste(e) {
+    // The YAML pane has redrawn its lines by now, so the target may no longer be inside it.
+    const isTaken = e.defaultPrevented || e.composedPath().some(typing);
+    if (isTaken || this.stage.isOpen) return;
     const cells = pasted(e.clipboardData);
-    if (cells && !typing(e.target) && !this.stage.isOpen) this.attempt(() => receive(this.intake, cells, ""));
+    if (cells) this.attempt(() => receive(this.intake, cells, ""));
   }
 
   async download() {

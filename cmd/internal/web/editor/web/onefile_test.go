@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp"
+
 	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 )
 
@@ -66,5 +68,23 @@ func TestASheetStillGoesIntoTheFile(t *testing.T) {
 	after, err := os.ReadFile(file)
 	if !strings.Contains(string(after), "walk_away: 57") || !strings.Contains(string(after), "share a strait") {
 		t.Errorf("want the same scenario with the new walk-away, got (%v)\n%s", err, after)
+	}
+}
+
+func TestAPasteIntoTheYAMLIsHandledOnce(t *testing.T) {
+	p := openWithoutFile(t, 1440, 900)
+	if !browser.Eval[bool](p, `parley.workbench.views.editing`) {
+		press(p, "YAML")
+	}
+	const pasted, ctrl = "scenario: my-talks\n", 2
+	p.Copy(pasted)
+	focus(p, ".cm-content")
+	// The page reads the clipboard during the event, so the count is final once the pane has the text.
+	browser.Eval[int](p, `(window.reads = 0, Object.defineProperty(parley.workbench, "intake", {get: () => void reads++}), 0)`)
+	browser.Do(p, chromedp.KeyEvent("a", chromedp.KeyModifiers(ctrl)))
+	p.Press("paste")
+	p.Await(`parley.workbench.editor.text.includes("my-talks")`)
+	if got := browser.Eval[string](p, `parley.workbench.editor.text`); got != pasted || browser.Eval[int](p, `reads`) > 0 {
+		t.Errorf("want the pane alone to take the paste, but the page opens it too, or the text is\n%s", got)
 	}
 }

@@ -1,6 +1,6 @@
 // The strip under the rows: the plan's outcome for each position of the grip that has the pointer or the focus.
 
-import { h, put, setText } from "../../shared/dom.js";
+import { count, h, put, setText } from "../../shared/dom.js";
 import { widthOf } from "../../shared/labels.js";
 import { when } from "../../shared/time.js";
 import { Stopped } from "./calls.js";
@@ -92,7 +92,7 @@ export class Strip {
     const { about, outcomes } = this;
     this.el.classList.toggle("idle", !about);
     this.el.setAttribute("aria-busy", String(Boolean(about) && !outcomes.isWhole));
-    setText(this.words, about ? `${about.part.name}: ${sentenceOf(outcomes, about.run)}` : HINT);
+    setText(this.words, about ? captionOf(outcomes, about) : HINT);
     put(this.band, about && outcomes.stretches.map((stretch) => boxOf(stretch, about.geometry, about.run)));
   }
 }
@@ -112,14 +112,31 @@ function boxOf({ from, to, words, sign }, geometry, run) {
 }
 
 /**
+ * captionOf says what is dragged, which plan the strip is about, and whether other plans change.
+ * @param {Outcomes} outcomes
+ * @param {{part: Part, geometry: Geometry, run: Run}} about
+ */
+function captionOf(outcomes, { part, geometry, run }) {
+  const { others = [], isWhole } = outcomes;
+  const titleOf = (/** @type {string | undefined} */ plan) => `“${run.plans.get(plan)?.at(Infinity).title ?? plan}”`;
+  const subject = run.plans.size > 1 || others.length ? `${part.name}, for ${titleOf(geometry.plan)}` : part.name;
+  const own = `${subject}: ${sentenceOf(outcomes, run)}`;
+  if (!isWhole || !others.length) return own;
+  const rest = others.length > 1 ? ` and ${count(others.length - 1, "more plan")}` : "";
+  return `${own} The time matters for ${titleOf(others[0])}${rest}.`;
+}
+
+/**
  * sentenceOf tells the edges.
  * @param {Outcomes} outcomes
  * @param {Run} run
  */
-function sentenceOf({ stretches, isWhole, hasGaps }, run) {
+function sentenceOf({ stretches, isWhole, hasGaps, others }, run) {
   if (!isWhole) return "trying other times …";
   if (!stretches.length) return "no other times could be tried.";
-  if (stretches.length === 1 && !hasGaps) return `none of the times tried changes the outcome (${stretches[0].words}).`;
+  const isConstant = stretches.length === 1 && !hasGaps;
+  if (isConstant && others) return `${stretches[0].words} at all the times tried.`;
+  if (isConstant) return `none of the times tried changes the outcome (${stretches[0].words}).`;
   const time = (/** @type {number} */ at) => when(run.start + at, run);
   if (hasGaps) return `${stretches.map(({ from, to, words }) => `${words} from ${time(from)} to ${time(to)}`).join("; ")}. The rest is not known.`;
   return `${stretches.map(({ to, words }, i) => (i < stretches.length - 1 ? `${words} up to ${time(to)}` : words)).join("; then ")}.`;

@@ -44,7 +44,7 @@
  *   plans: (Named & {votes: Vote[], terms: string[]})[], terms: (Named & {values: Named[]})[],
  *   isTask?: boolean, notation: number}} Played
  * @typedef {{from: number, to: number, words: string, sign: string}} Stretch
- * @typedef {{stretches: Stretch[], isWhole?: boolean, hasGaps?: boolean}} Outcomes
+ * @typedef {{stretches: Stretch[], isWhole?: boolean, hasGaps?: boolean, others?: string[]}} Outcomes
  */
 /** @typedef {{capital: string, plan?: string, at: number, length: number, verbs: string[]}} Draft a step that is not written yet; a move has no length */
 /** @typedef {(name: string, data?: object) => Promise<any>} Ask */

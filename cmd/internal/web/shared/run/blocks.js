@@ -2,10 +2,11 @@
 
 import { count } from "../dom.js";
 import { widthOf, wrap } from "../labels.js";
+import { plansOf } from "./folding.js";
 import { extentOf, isUnfolded } from "./layout.js";
 
 /** @import {Frame} from "./frame.js" */
-/** @import {Plan, Run, Span, Stake, StakeRow} from "./types.js" */
+/** @import {Run, Span, Stake, StakeRow} from "./types.js" */
 /** @typedef {{key: string, name: string[], head: number, top: number, bottom: number}} Slot head is the top of its name */
 /** @typedef {{plan: string, bar: Slot, rows: Slot[], others?: Slot, bottom: number}} Block */
 
@@ -120,7 +121,7 @@ export function blocksOf(run, frame, y) {
     y = Math.max(top + height, head + name.length * LINE) + 2;
     return { key, name, head, top, bottom: y - 2 };
   };
-  return run.plansAt(Infinity).map((/** @type {Plan} */ { plan, title }) => {
+  return plansOf(run, frame.plan, frame.isUnfolded).map(({ plan, title }) => {
     const stake = isUnfolded(run, frame.plan, plan) ? stakeOf(run, plan) : undefined;
     const bar = slot(plan, wrap(title, room, BOLD), BAR);
     const mostIfWide = stake?.more ? 1 : 2;

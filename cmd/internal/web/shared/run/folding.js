@@ -1,4 +1,4 @@
-// Which capitals have a row of their own, which share one, and which have none until a click.
+// Which capitals and plans have a row of their own, which share one, and which have none until a click.
 
 import { marksOf } from "./layout.js";
 
@@ -6,6 +6,7 @@ import { marksOf } from "./layout.js";
 
 export const FEW_ROWS = 8;
 const CROWD = 30;
+const FEW_PLANS = 4;
 const USUAL = ["consent", "abstain", "object", "pledge"];
 
 /**
@@ -35,4 +36,32 @@ export function rowsOf(run, plan, showsAll) {
     rows.set(key, [...rows.get(key) ?? [], c]);
   }
   return [...rows.values()];
+}
+
+/**
+ * plansOf returns the plans that have a bar. Of many rounds, such as aid-1 to aid-20, these are the first few, the last,
+ * the first with each outcome, and the chosen one.
+ * @param {Run} run
+ * @param {string | undefined} chosen
+ * @param {boolean} showsAll
+ * @returns {Plan[]}
+ */
+export function plansOf(run, chosen, showsAll) {
+  /** @type {Plan[]} */
+  const all = run.plansAt(Infinity);
+  if (showsAll || all.length <= FEW_PLANS + 1) return all;
+  /** @type {Map<string, Plan[]>} */
+  const series = new Map();
+  for (const one of all) {
+    const name = one.plan.replace(/-\d+$/, "-");
+    if (!series.has(name)) series.set(name, []);
+    series.get(name)?.push(one);
+  }
+  const shown = new Set([...series.values()].flatMap((rounds) => {
+    const outcomes = rounds.map(({ badge, byFault }) => `${badge} ${byFault}`);
+    const firsts = [...new Set(outcomes)].map((outcome) => rounds[outcomes.indexOf(outcome)]);
+    const most = Math.max(firsts.length, Math.floor(FEW_PLANS / series.size));
+    return [...new Set([...firsts, ...rounds.slice(-1), ...rounds])].slice(0, most);
+  }));
+  return all.filter((one) => shown.has(one) || one.plan === chosen);
 }

@@ -170,8 +170,10 @@ export class Timeline {
     this.svg.setAttribute("height", this.frame.height);
     this.shortened.hidden = !this.frame.isNarrow;
     this.partial.hidden = marksOf(this.run, this.plan).length === this.run.course.marks.length;
-    this.folded.hidden = !this.frame.folded;
-    setText(this.folded, `Show all ${this.run.capitals.length} capitals`);
+    const plans = this.run.plansAt(Infinity).length;
+    const folded = [this.frame.blocks.length < plans && `${plans} plans`, this.frame.folded && `${this.run.capitals.length} capitals`].filter(Boolean);
+    this.folded.hidden = !folded.length;
+    setText(this.folded, `Show all ${folded.join(" and ")}`);
     put(this.picture, drawing.elements);
     this.texts.draw(this.run, drawing.geometry);
     if (!this.hooks.ondraw) drawButtons(this.buttons, this.run, targetsOf(this.run, drawing.geometry), (one) => this.select(one));

@@ -5230,6 +5230,49 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     );
   }
 
+  // cmd/internal/web/shared/run/folding.js
+  var FEW_ROWS = 8;
+  var CROWD = 30;
+  var FEW_PLANS = 4;
+  var USUAL = ["consent", "abstain", "object", "pledge"];
+  function rowsOf(run, plan, showsAll) {
+    const all = [...run.capitals.keys()];
+    const last = run.plans.get(plan)?.at(Infinity);
+    const isNamed = (c) => last?.named?.includes(run.capitals[c].id);
+    if (all.length > CROWD && !showsAll) return all.filter(isNamed).slice(0, CROWD).map((c) => [c]);
+    if (all.length <= FEW_ROWS || showsAll || !last) return all.map((c) => [c]);
+    const marks = marksOf(run, plan);
+    const rows = /* @__PURE__ */ new Map();
+    for (const c of all) {
+      const answer = last.parties.find(({ id }) => id === run.capitals[c].id)?.word;
+      const own = marks.filter((mark2) => mark2.lane === c);
+      const spans = run.course.spans.filter((span) => span.lanes?.includes(c));
+      const ofNode = [...spans, ...run.course.bands.filter((band) => band.lane === c)].map(({ from, to: to2, words }) => [from, to2, words]);
+      if (!answer && !own.length && !ofNode.length) continue;
+      const isUsual = own.every((mark2) => mark2.kind === "move" && USUAL.includes(mark2.verb ?? "") && !mark2.conditional && !mark2.refused);
+      const key = isUsual ? JSON.stringify([answer, ofNode, own.map((mark2) => `${mark2.verb} ${mark2.plan} ${mark2.words}`).sort()]) : c;
+      rows.set(key, [...rows.get(key) ?? [], c]);
+    }
+    return [...rows.values()];
+  }
+  function plansOf(run, chosen, showsAll) {
+    const all = run.plansAt(Infinity);
+    if (showsAll || all.length <= FEW_PLANS + 1) return all;
+    const series = /* @__PURE__ */ new Map();
+    for (const one of all) {
+      const name = one.plan.replace(/-\d+$/, "-");
+      if (!series.has(name)) series.set(name, []);
+      series.get(name)?.push(one);
+    }
+    const shown2 = new Set([...series.values()].flatMap((rounds) => {
+      const outcomes = rounds.map(({ badge, byFault }) => `${badge} ${byFault}`);
+      const firsts = [...new Set(outcomes)].map((outcome) => rounds[outcomes.indexOf(outcome)]);
+      const most = Math.max(firsts.length, Math.floor(FEW_PLANS / series.size));
+      return [.../* @__PURE__ */ new Set([...firsts, ...rounds.slice(-1), ...rounds])].slice(0, most);
+    }));
+    return all.filter((one) => shown2.has(one) || one.plan === chosen);
+  }
+
   // cmd/internal/web/shared/run/blocks.js
   var BAR2 = 22;
   var LINE = 15;
@@ -5298,7 +5341,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       y = Math.max(top + height, head + name.length * LINE) + 2;
       return { key, name, head, top, bottom: y - 2 };
     };
-    return run.plansAt(Infinity).map(({ plan, title }) => {
+    return plansOf(run, frame.plan, frame.isUnfolded).map(({ plan, title }) => {
       const stake = isUnfolded(run, frame.plan, plan) ? stakeOf(run, plan) : void 0;
       const bar2 = slot(plan, wrap(title, room, BOLD), BAR2);
       const mostIfWide = stake?.more ? 1 : 2;
@@ -5310,31 +5353,6 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       y += 3;
       return { plan, bar: bar2, rows, others, bottom: y };
     });
-  }
-
-  // cmd/internal/web/shared/run/folding.js
-  var FEW_ROWS = 8;
-  var CROWD = 30;
-  var USUAL = ["consent", "abstain", "object", "pledge"];
-  function rowsOf(run, plan, showsAll) {
-    const all = [...run.capitals.keys()];
-    const last = run.plans.get(plan)?.at(Infinity);
-    const isNamed = (c) => last?.named?.includes(run.capitals[c].id);
-    if (all.length > CROWD && !showsAll) return all.filter(isNamed).slice(0, CROWD).map((c) => [c]);
-    if (all.length <= FEW_ROWS || showsAll || !last) return all.map((c) => [c]);
-    const marks = marksOf(run, plan);
-    const rows = /* @__PURE__ */ new Map();
-    for (const c of all) {
-      const answer = last.parties.find(({ id }) => id === run.capitals[c].id)?.word;
-      const own = marks.filter((mark2) => mark2.lane === c);
-      const spans = run.course.spans.filter((span) => span.lanes?.includes(c));
-      const ofNode = [...spans, ...run.course.bands.filter((band) => band.lane === c)].map(({ from, to: to2, words }) => [from, to2, words]);
-      if (!answer && !own.length && !ofNode.length) continue;
-      const isUsual = own.every((mark2) => mark2.kind === "move" && USUAL.includes(mark2.verb ?? "") && !mark2.conditional && !mark2.refused);
-      const key = isUsual ? JSON.stringify([answer, ofNode, own.map((mark2) => `${mark2.verb} ${mark2.plan} ${mark2.words}`).sort()]) : c;
-      rows.set(key, [...rows.get(key) ?? [], c]);
-    }
-    return [...rows.values()];
   }
 
   // cmd/internal/web/shared/run/scale.js
@@ -6831,8 +6849,10 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.svg.setAttribute("height", this.frame.height);
       this.shortened.hidden = !this.frame.isNarrow;
       this.partial.hidden = marksOf(this.run, this.plan).length === this.run.course.marks.length;
-      this.folded.hidden = !this.frame.folded;
-      setText(this.folded, `Show all ${this.run.capitals.length} capitals`);
+      const plans = this.run.plansAt(Infinity).length;
+      const folded3 = [this.frame.blocks.length < plans && `${plans} plans`, this.frame.folded && `${this.run.capitals.length} capitals`].filter(Boolean);
+      this.folded.hidden = !folded3.length;
+      setText(this.folded, `Show all ${folded3.join(" and ")}`);
       put(this.picture, drawing.elements);
       this.texts.draw(this.run, drawing.geometry);
       if (!this.hooks.ondraw) drawButtons(this.buttons, this.run, targetsOf(this.run, drawing.geometry), (one) => this.select(one));

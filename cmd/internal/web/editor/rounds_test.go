@@ -1,0 +1,95 @@
+package editor_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/parley-sim/parley/sim/simtest/depth"
+)
+
+// passage is some lines of a file, with what they are about: a plan, or "crash".
+type passage struct {
+	topic, text string
+	rounds      int // of a step
+}
+
+// commentedTalks returns a file with repeated and single proposals in several layouts, and comments on most lines.
+func commentedTalks(r *rand.Rand) []passage {
+	plans := []passage{{text: "plans: # the drafts\n"}}
+	script := []passage{{text: "script:\n"}}
+	step := func(topic string, rounds int, keys ...string) {
+		keys = append([]string{fmt.Sprintf("at: %dh", len(script))}, keys...)
+		if rounds > 1 {
+			keys = append(keys, fmt.Sprint("repeat: ", rounds), "every: 10min")
+		}
+		comment := fmt.Sprint(" # step ", len(script))
+		text := pick(r, "{"+strings.Join(keys, ",  ")+"}"+comment, strings.Join(keys, comment+"\n    "))
+		script = append(script, passage{text: "  # above" + comment + "\n"}, passage{topic, "  - " + text + "\n", rounds})
+	}
+	for _, i := range r.Perm(4) {
+		id, rounds := []string{"aid", "truce", "swap", "accord"}[i], []int{3, 1, pick(r, 1, 2), 1}[i]
+		if r.IntN(3) == 0 {
+			step(id, rounds, "propose: "+id, "title: 'The "+id+"'", "terms: {zone: 20 km}", "by: a")
+		} else {
+			layout := pick(r, "  ID: {title: 'The ID',  terms: {zone: 20 km}} # on ID\n",
+				"  ID: # on ID\n    title: The ID\n    terms:\n      # from a letter on ID\n      zone: 30 km # ID is not confirmed\n")
+			plans = append(plans, passage{text: "\n  # above " + id + "\n"}, passage{topic: id, text: strings.ReplaceAll(layout, "ID", id)})
+			step(id, rounds, "propose: "+id, "by: a")
+		}
+		step(id, rounds, "consent: "+id, "by: [b, c]")
+	}
+	step("crash", 2, "crash: c", "for: 2min")
+	if len(plans) == 1 {
+		plans = nil
+	}
+	return slices.Concat([]passage{{text: "# Talks\nformat: 2\ncapitals: [a, b, c] # all three\n"}}, plans, script)
+}
+
+func TestAGestureChangesOnlyTheLinesOfWhatItEdits(t *testing.T) {
+	e := newEngine()
+	for _, seed := range depth.Seeds[uint64](200, 105) {
+		r := rand.New(rand.NewPCG(seed, 0))
+		passages, before := commentedTalks(r), ""
+		var steps []passage // one for each round
+		for _, p := range passages {
+			before += p.text
+			steps = append(steps, slices.Repeat([]passage{p}, p.rounds)...)
+		}
+		i := r.IntN(len(steps))
+		edited, at := steps[i], int(parsed(t, []byte(before)).Script[i].At.Min)
+		isProposal := strings.Contains(edited.text, "propose:")
+		gestures := []object{{"do": "move", "step": i, "at": at + 60}, {"do": "remove", "step": i}}
+		if isProposal {
+			gestures = append(gestures, object{"do": "turn", "step": i, "verb": "propose", "title": "Another title"})
+		}
+		gesture := pick(r, gestures...)
+		answer, err := try(t, e, "play", object{"text": before, "gesture": gesture})
+		if err != nil {
+			t.Fatalf("seed %d, %v: %v\n%s", seed, gesture, err, before)
+		}
+		after := answer["text"].(string)
+		if after == before {
+			t.Fatalf("seed %d: %v changes nothing", seed, gesture)
+		}
+		rest := after
+		for _, p := range passages {
+			if p == edited || isProposal && p.topic == edited.topic {
+				continue
+			}
+			var isKept bool
+			if _, rest, isKept = strings.Cut(rest, p.text); !isKept {
+				t.Fatalf("seed %d: %v changes or moves\n%s\nbefore:\n%s\nafter:\n%s", seed, gesture, p.text, before, after)
+			}
+		}
+		if losesComments := strings.Count(after, "#") < strings.Count(before, "#"); losesComments && gesture["do"] != "remove" {
+			t.Errorf("seed %d: %v loses a comment:\n%s", seed, gesture, after)
+		}
+		note, _ := answer["note"].(string)
+		if strings.Contains(note, "written out") != (edited.rounds > 1) {
+			t.Errorf("seed %d: %v on a step with %d rounds has the note %q", seed, gesture, edited.rounds, note)
+		}
+	}
+}
