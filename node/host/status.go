@@ -275,7 +275,9 @@ func (st *ConferenceStatus) findUpgrades() {
 	latest := 0
 	for i := range st.Capitals {
 		x := &st.Capitals[i]
-		if st.Edition = cmp.Or(st.Edition, x.edition); x.State == Expelled || x.programFormat < latest {
+		st.Edition = cmp.Or(st.Edition, x.edition)
+		knowsMembers := x.edition != 0 && x.State != Expelled
+		if !knowsMembers || x.programFormat < latest {
 			continue
 		}
 		if x.programFormat > latest {
