@@ -180,7 +180,7 @@ func TestAnEditMeansTheSameInBothForms(t *testing.T) {
 			{"title", "Other"}, {"about", ""}, {"script 2 saying", "No"}, {"script 1 set " + term, value},
 			{"plans truce terms " + term, value}, {"plans other terms " + term, value}, {"plans truce terms " + term, ""},
 			{stage + "window", "9d"}, {stage + "silence", ""}, {stage + "rule", "{yes: 2}"},
-			{stage + "rule", `{all: [{share: "> 50%", of: members}, {no_objection_from: [fir, elm]}]}`},
+			{stage + "rule", `{all: [{share: "> 50%", of: members}, {consent_of: [fir, elm]}]}`},
 			{"terms " + term + " title", "Another"},
 		}
 		x := edits[w.IntN(len(edits))]

@@ -48,7 +48,8 @@ only whole days if both its ends are whole days, and otherwise every minute.
 
 Without --vary, only the seed varies. It also varies if the file has random
 times, bargaining, lossy links or an expectation about Raft. Otherwise every
-run has the file's seed, and so the same elections, unless you add --vary seed.
+run has the file's seed, and so the same elections, unless you add
+--vary seed.
 Every case is played if they fit into --runs, and otherwise both ends of each
 range.
 
