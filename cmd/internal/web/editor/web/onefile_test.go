@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 
 	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 )
@@ -71,20 +72,26 @@ func TestASheetStillGoesIntoTheFile(t *testing.T) {
 	}
 }
 
+// The pasted line replaces a comment, so the pane removes the element that got the event.
 func TestAPasteIntoTheYAMLIsHandledOnce(t *testing.T) {
-	p := openWithoutFile(t, 1440, 900)
+	const ctrl, shift = 2, 8
+	const rest = "capitals: [a, b, c]\nscript: [{at: day 1, propose: aid, by: a}]\n"
+	p, _ := openEditor(t, func(string) string { return "# Talks\nformat: 2\n" + rest }, 1440, 900, false)
 	if !browser.Eval[bool](p, `parley.workbench.views.editing`) {
 		press(p, "YAML")
 	}
-	const pasted, ctrl = "scenario: my-talks\n", 2
-	p.Copy(pasted)
+	p.Copy("scenario: my-talks\n")
 	focus(p, ".cm-content")
-	// The page reads the clipboard during the event, so the count is final once the pane has the text.
-	browser.Eval[int](p, `(window.reads = 0, Object.defineProperty(parley.workbench, "intake", {get: () => void reads++}), 0)`)
-	browser.Do(p, chromedp.KeyEvent("a", chromedp.KeyModifiers(ctrl)))
+	// The page would begin to open the text during the event, so the count is final once the pane has the text.
+	browser.Eval[int](p, `(window.opens = 0, Object.defineProperty(parley.workbench, "intake", {get: () => void opens++}), 0)`)
+	browser.Do(p, chromedp.KeyEvent(kb.Home, chromedp.KeyModifiers(ctrl)))
+	browser.Do(p, chromedp.KeyEvent(kb.ArrowDown, chromedp.KeyModifiers(shift)))
 	p.Press("paste")
 	p.Await(`parley.workbench.editor.text.includes("my-talks")`)
-	if got := browser.Eval[string](p, `parley.workbench.editor.text`); got != pasted || browser.Eval[int](p, `reads`) > 0 {
-		t.Errorf("want the pane alone to take the paste, but the page opens it too, or the text is\n%s", got)
+	if got := browser.Eval[string](p, `parley.workbench.editor.text`); got != "scenario: my-talks\nformat: 2\n"+rest {
+		t.Errorf("want only the first line replaced, got\n%s", got)
+	}
+	if browser.Eval[int](p, `opens`) > 0 {
+		t.Error("the page also opens the pasted text as a file")
 	}
 }
