@@ -1,23 +1,16 @@
 package report
 
 import (
-	"cmp"
-	"slices"
-	"strings"
-
-	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/internal/rename"
 	"github.com/parley-sim/parley/sim/report/wording"
-	"github.com/parley-sim/parley/sim/text"
 )
 
 // WithoutIDs returns copies of versions that [Run.For] has made, with ids that are made from the titles.
-// Pages and prose for a party are written from such a copy, so that no printer has to hide an id.
-// [Text] makes its own. If there are several versions, they must be of one scenario, and get the same ids.
+// All output for a party is written from such a copy, so that no printer has to hide an id.
+// [Text], [Summary] and [JSON] make their own. If there are several versions, they must be of one scenario, and get the same ids.
 func WithoutIDs(versions ...*Run) []*Run {
 	versions = listOf(versions, (*Run).complete)
 	titles := rename.Titles{}
@@ -26,6 +19,14 @@ func WithoutIDs(versions ...*Run) []*Run {
 	}
 	table := rename.New(rename.In(listOf(versions, contentOf)), titles)
 	return listOf(versions, func(v *Run) *Run { return v.renamed(table) })
+}
+
+// printable returns a complete run that, if it is a party's version, has none of the file's ids.
+func (r *Run) printable() *Run {
+	if r.party == "" {
+		return r.complete()
+	}
+	return WithoutIDs(r)[0]
 }
 
 // Reader returns the id of the capital for which a version is, or [model.Everyone]. For other runs it returns "".
@@ -84,17 +85,6 @@ func (r *Run) withPlanIDs(newIDs map[string]string) *Run {
 	return r.renamed(table)
 }
 
-// isNeutral reports whether an id of a version only stands in for a term or a value that it does not name.
-func (r *Run) isNeutral(id rename.ID) bool {
-	switch id.Kind {
-	case rename.Term:
-		return r.sender.table.IsNeutral(id.Name, "")
-	case rename.Option:
-		return r.sender.table.IsNeutral(id.Term, id.Name)
-	}
-	return false
-}
-
 // replayRenamed applies the renamed moves again, because the rules quote ids in the sentences of their results.
 func replayRenamed(old *sim.Report, table rename.Table) *sim.Report {
 	r := *old
@@ -127,32 +117,4 @@ func replayRenamed(old *sim.Report, table rename.Table) *sim.Report {
 	}
 	t.finish()
 	return &r
-}
-
-// SenderIDs lists the ids that [JSON] and [Summary] can give a party beside the titles, or returns "".
-func SenderIDs(version *Run) string {
-	if version.whole == nil {
-		return ""
-	}
-	shown, inFile := rename.Titles{}, rename.Titles{}
-	shown.Add(version.Scenario, version.record())
-	inFile.Add(version.whole, version.record())
-	c := contentOf(version)
-	c.Scenario = new(*c.Scenario)
-	c.Scenario.Charter.Procedures = nil // only that of a proposal can go out
-	hasRefusals := slices.ContainsFunc(version.record(), func(e terms.Entry) bool { return e.Result.Refused })
-	var lines []string
-	for _, id := range rename.In(c) {
-		title := cmp.Or(shown[id], inFile[id])
-		isTitle := shown[id] != "" && strings.EqualFold(scenarios.IDFrom(title), id.Name)
-		isUnquoted := id.Kind == rename.Procedure && !hasRefusals // only a refusal names a procedure
-		if !shown.Hides(id) || isTitle || isUnquoted || version.isNeutral(id) {
-			continue
-		}
-		line := "\n  " + string(id.Kind) + terse.Only(title != "", " "+text.Quoted(title)) + ": " + text.OneLine(id.Name)
-		lines = append(lines, line)
-	}
-	slices.Sort(lines)
-	lines = slices.Compact(lines)
-	return terse.Only(lines != nil, "These ids may also be disclosed. Review them before sending."+strings.Join(lines, ""))
 }

@@ -25,6 +25,7 @@ var kindsOfCopy = []string{
 	"export --simulated -o copy.md", "export --without spare -o copy.md",
 	"run --direct", "run --direct --verbose", "run --direct --quiet", "run --direct --json",
 	"run --direct --html copy.html", "view --no-open --html copy.html",
+	"run --direct --simulated", "run --direct --simulated --json", "view --simulated --no-open --html copy.html",
 }
 
 var marker = regexp.MustCompile(`qz\d+x`)
@@ -56,8 +57,9 @@ func TestACopyListsEveryTextThatItDiscloses(t *testing.T) {
 				file := mark("the file's name") + ".yaml"
 				write(t, file, os.Expand(withOptionalLines(template, percent), mark))
 				for _, kind := range kindsOfCopy {
-					if name == "class" && strings.Contains(kind, "--without") {
-						continue // a role sheet has every term
+					if name == "class" && strings.HasPrefix(kind, "export") {
+						isRoleSheet := !strings.Contains(kind, "--without") // it has every term
+						kind = strings.Replace(kind, "export", fmt.Sprint("export --role-sheet=", isRoleSheet), 1)
 					}
 					for _, reader := range []string{mark("file.capitals reader"), model.Everyone} {
 						content, lists := redact(t, kind, file, reader)
@@ -99,6 +101,14 @@ func withOptionalLines(template string, percent int) string {
 // redact returns a copy and the indented lines of the sender's lists, both in lower case.
 func redact(t *testing.T, kind, file, reader string) (content, lists string) {
 	t.Helper()
+	content, told := makeCopy(t, kind, file, reader)
+	listed := regexp.MustCompile(`(?m)^  \pL.*`).FindAllString(told, -1)
+	return strings.ToLower(content), strings.ToLower(strings.Join(listed, "\n"))
+}
+
+// makeCopy returns a copy, and what its sender is told.
+func makeCopy(t *testing.T, kind, file, reader string) (content, told string) {
+	t.Helper()
 	var out, errs strings.Builder
 	args := append(strings.Fields("parley "+kind), "--for", reader, file)
 	if status := Run(t.Context(), args, strings.NewReader(""), &out, &errs); status != 0 {
@@ -108,8 +118,7 @@ func redact(t *testing.T, kind, file, reader string) (content, lists string) {
 		out.WriteString(unzipped(t, read(t, kind[at:])))
 		check(t, os.Remove(kind[at:]))
 	}
-	listed := regexp.MustCompile(`(?m)^  \pL.*`).FindAllString(errs.String(), -1)
-	return strings.ToLower(out.String()), strings.ToLower(strings.Join(listed, "\n"))
+	return out.String(), errs.String()
 }
 
 // unzipped returns all parts of a Word or Excel file, and any other content unchanged.

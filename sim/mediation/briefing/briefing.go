@@ -42,6 +42,7 @@ import (
 type Options struct {
 	Reader    string          // "": the mediator; else the id of a capital, or [model.Everyone]
 	Simulated bool            // a party's version also has the computed answers of the others
+	RoleSheet bool            // a party's version has every term and value, and nothing of the script
 	Since     *model.Scenario // the mediator's briefing begins with what moved since this scenario
 	Without   []string        // the rows that a party's version leaves out
 }

@@ -145,7 +145,7 @@ func TestVersions(t *testing.T) {
 func TestRoleSheet(t *testing.T) {
 	for _, id := range scenarios.ForClass() {
 		s := load(t, id)
-		got := markdown(t, s, Options{Reader: s.Parties[0].Capital})
+		got := markdown(t, s, Options{Reader: s.Parties[0].Capital, RoleSheet: true})
 		check(t, id, got, "# Role sheet", "!Proposed by")
 		words := func(brief string) string { return regexp.MustCompile(`[a-z][a-z ]{30,}`).FindString(brief) }
 		if own, other := words(s.Parties[0].Brief), words(s.Parties[1].Brief); own != other && other != "" {

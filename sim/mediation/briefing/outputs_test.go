@@ -74,10 +74,10 @@ func output(t testing.TB, s, earlier *model.Scenario, section string) string {
 	}
 	switch kind, id, _ := strings.Cut(section, " "); kind {
 	case "briefing", "for", "simulated":
-		x := write(Options{Reader: id, Simulated: kind == "simulated"})
+		x := write(Options{Reader: id, Simulated: kind == "simulated", RoleSheet: len(s.Questions) > 0})
 		line(strings.ReplaceAll(x.Markdown(), "\n\n", "\n")+"Blocks by part:", terse.Each(x.Parts, func(p []doc.Block) int { return len(p) }), "Notes:", x.Notes)
 	case "sheet":
-		sh, err := Sheet(t.Context(), s, Options{Reader: id})
+		sh, err := Sheet(t.Context(), s, Options{Reader: id, RoleSheet: len(s.Questions) > 0})
 		if err != nil {
 			return err.Error() + "\n"
 		}

@@ -1,6 +1,7 @@
 package briefing
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -39,6 +40,9 @@ type leftOut struct {
 }
 
 func leaveOut(whole *model.Scenario, o Options) (*leftOut, error) {
+	if o.RoleSheet && len(whole.Plans) == 0 {
+		return nil, errors.New("a role sheet states the voting rule of the first plan, but the scenario has no plan; add one")
+	}
 	var unticked []string
 	for _, name := range o.Without {
 		named := rowsNamed(whole, name)
@@ -49,7 +53,7 @@ func leaveOut(whole *model.Scenario, o Options) (*leftOut, error) {
 	}
 	x := &leftOut{Scenario: tabled.Without(whole, unticked)}
 	withheld := whole.Withheld
-	if !isForClass(whole) { // a role sheet has all articles and values
+	if !o.RoleSheet { // a role sheet has all articles and values
 		withheld = tabled.Withheld(whole)
 	}
 	x.rows = terse.Filter(whole.Charter.Terms, func(t terms.Term) bool { return slices.Contains(unticked, t.ID) || slices.Contains(withheld, t.ID) })

@@ -13,26 +13,25 @@ import (
 	"github.com/parley-sim/parley/sim/report"
 )
 
-// isForClass reports whether students play a scenario. Its script is one solution, which they must
-// not see, and they need all values to negotiate.
-func isForClass(s *model.Scenario) bool {
-	return len(s.Questions)+len(s.News) > 0 && len(s.Plans) > 0
+// ScriptOnly returns the scenario that is played for a party's version: it has no policies and no working texts.
+func ScriptOnly(whole *model.Scenario) *model.Scenario {
+	return withParties(withoutWorkingTexts(whole), func(p *model.Party) { p.Policy = nil })
 }
 
 // playFor returns the talks as a party may know them. The policies are gone before the scenario is
-// played, so that not even an outcome or a date can depend on them. If simulated is true, a second
+// played, so that not even an outcome or a date can depend on them. With o.Simulated, a second
 // version follows, in which they answer the tabled papers, but do not bargain.
-func playFor(ctx context.Context, whole *model.Scenario, reader string, simulated bool) ([]*report.Run, error) {
-	alone, err := versionFor(ctx, whole, reader, false)
-	if err != nil || !simulated {
+func playFor(ctx context.Context, whole *model.Scenario, o Options) ([]*report.Run, error) {
+	alone, err := versionFor(ctx, whole, Options{Reader: o.Reader, RoleSheet: o.RoleSheet})
+	if err != nil || !o.Simulated {
 		return []*report.Run{alone}, err
 	}
-	answered, err := versionFor(ctx, whole, reader, true)
+	answered, err := versionFor(ctx, whole, o)
 	return []*report.Run{alone, answered}, err
 }
 
-// talksFor reads the versions that playFor has made. reader is the party's id in the whole scenario.
-func talksFor(whole *model.Scenario, reader string, versions []*report.Run) *Talks {
+// talksFor reads the versions that playFor has made. o.Reader is the party's id in the whole scenario.
+func talksFor(whole *model.Scenario, o Options, versions []*report.Run) *Talks {
 	last, simulated := versions[len(versions)-1], len(versions) > 1
 	alone := bookFor(versions[0], false)
 	book := alone
@@ -40,48 +39,51 @@ func talksFor(whole *model.Scenario, reader string, versions []*report.Run) *Tal
 		book = bookFor(last, true)
 	}
 	t := newTalks(book, alone)
-	t.reader, t.saidOnly, t.ownNeeds = report.Reader(last), !simulated, unreadNeeds(whole, reader)
-	if !isForClass(whole) {
+	t.reader, t.saidOnly, t.ownNeeds = report.Reader(last), !simulated, unreadNeeds(whole, o.Reader)
+	if !o.RoleSheet {
 		t.ownColumn = report.OwnPosition(last)
 	}
 	return t
 }
 
 // playUnredacted returns the run that a party's version tells, and the scenario that was played for it.
-func playUnredacted(ctx context.Context, whole *model.Scenario, simulated bool) (*report.Run, *model.Scenario, error) {
-	played := withParties(withoutWorkingTexts(whole), func(p *model.Party) {
-		if !simulated || p.Policy != nil && len(p.Policy.Program) > 0 {
-			p.Policy = nil
-		} else if p.Policy != nil {
-			p.Policy.Bargains = false
-		}
-	})
+func playUnredacted(ctx context.Context, whole *model.Scenario, o Options) (*report.Run, *model.Scenario, error) {
+	played := ScriptOnly(whole)
+	if o.Simulated {
+		played = withParties(withoutWorkingTexts(whole), func(p *model.Party) {
+			if p.Policy != nil && len(p.Policy.Program) > 0 {
+				p.Policy = nil
+			} else if p.Policy != nil {
+				p.Policy.Bargains = false
+			}
+		})
+	}
 	run := &report.Run{Scenario: whole, Report: &sim.Report{}}
 	var err error
-	if !isForClass(whole) {
+	if !o.RoleSheet {
 		run.Report, err = PlayScriptFirst(ctx, played)
 	}
 	return run, played, err
 }
 
 // versionFor plays a scenario, and returns what [report.Run.For] makes of the run.
-func versionFor(ctx context.Context, whole *model.Scenario, reader string, simulated bool) (*report.Run, error) {
-	run, played, err := playUnredacted(ctx, whole, simulated)
+func versionFor(ctx context.Context, whole *model.Scenario, o Options) (*report.Run, error) {
+	run, played, err := playUnredacted(ctx, whole, o)
 	if err != nil {
 		return nil, err
 	}
-	version, err := run.For(reader)
+	version, err := run.For(o.Reader)
 	if err != nil {
 		return nil, err
 	}
-	if isForClass(whole) {
-		version.Scenario = whole.For(reader)
+	if o.RoleSheet {
+		version.Scenario = whole.For(o.Reader)
 		tabled.HideFile(version.Scenario)
 	}
 	known := version.Scenario
 	known.Basis, _ = Basis(whole)
 	for i, p := range known.Parties {
-		if p.Capital != reader && played.Parties[i].Policy != nil {
+		if p.Capital != o.Reader && played.Parties[i].Policy != nil {
 			known.Parties[i].Policy = &model.Policy{} // its silence, too, is simulated
 		}
 	}

@@ -3,6 +3,7 @@ package briefing
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/parley-sim/parley/node/support/terse"
@@ -25,7 +26,7 @@ type Spreadsheet struct {
 	LeftOut []string // of the mediator's sheet: the names of the capitals that have limits, but no vote and so no column
 }
 
-// Sheet returns the positions of a scenario as a sheet. Of the options, only Reader and Without count.
+// Sheet returns the positions of a scenario as a sheet. Of the options, only Reader, RoleSheet and Without count.
 func Sheet(ctx context.Context, s *model.Scenario, o Options) (*Spreadsheet, error) {
 	if o.Reader == "" {
 		x, err := sheetOf(s, nil)
@@ -34,16 +35,17 @@ func Sheet(ctx context.Context, s *model.Scenario, o Options) (*Spreadsheet, err
 		}
 		return x, err
 	}
-	cut, err := leaveOut(s, Options{Reader: o.Reader, Without: o.Without})
+	o.Simulated = false
+	cut, err := leaveOut(s, o)
 	if err != nil {
 		return nil, err
 	}
-	versions, err := playFor(ctx, cut.Scenario, o.Reader, false)
+	versions, err := playFor(ctx, cut.Scenario, o)
 	if err != nil {
 		return nil, err
 	}
-	t := talksFor(cut.Scenario, o.Reader, versions) // with the ids of the file, into which the sheet returns
-	if isForClass(s) {
+	t := talksFor(cut.Scenario, o, versions) // with the ids of the file, into which the sheet returns
+	if o.RoleSheet {
 		s = t.book.File
 	} else if s = t.forSheet(); len(s.Plans) == 0 {
 		return nil, errors.New("no plan has been proposed, and a redacted copy contains only values from proposed plans")
@@ -56,13 +58,14 @@ func Sheet(ctx context.Context, s *model.Scenario, o Options) (*Spreadsheet, err
 	if err != nil {
 		return nil, err
 	}
+	if titles := x.RepeatedTitles(); len(titles) > 0 {
+		return nil, fmt.Errorf("%s names two things, which a spreadsheet could tell apart only by disclosing an id; "+
+			"change one of the two titles", text.Quoted(titles[0]))
+	}
 	sent := *versions[0]
 	sent.Scenario = s
-	list := outgoing(cut.Scenario, &sent)
+	list := outgoing(&sent, o)
 	x.Texts, x.Rows, x.Words, x.Notes = list.Texts, list.Rows, list.Words, append(list.Notes, x.Notes...)
-	for _, title := range x.TitlesWithIDs() {
-		x.Texts = append(x.Texts, "Ids were added to these duplicate titles: "+title)
-	}
 	return x, cut.check(s.Charter.Terms)
 }
 

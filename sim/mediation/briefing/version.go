@@ -21,11 +21,11 @@ func writeVersion(ctx context.Context, s *model.Scenario, o Options) (*Briefing,
 	if err != nil {
 		return nil, err
 	}
-	versions, err := playFor(ctx, cut.Scenario, o.Reader, o.Simulated)
+	versions, err := playFor(ctx, cut.Scenario, o)
 	if err != nil {
 		return nil, err
 	}
-	t := talksFor(cut.Scenario, o.Reader, versions) // for the notes to the sender, which compare it with the file
+	t := talksFor(cut.Scenario, o, versions) // for the notes to the sender, which compare it with the file
 	if err := cut.check(t.book.File.Charter.Terms); err != nil {
 		return nil, err
 	}
@@ -37,24 +37,24 @@ func writeVersion(ctx context.Context, s *model.Scenario, o Options) (*Briefing,
 	if err != nil {
 		return nil, err
 	}
-	unredacted, _, err := playUnredacted(ctx, s, o.Simulated)
+	unredacted, _, err := playUnredacted(ctx, s, o)
 	if err != nil {
 		return nil, err
 	}
 	unread := whole.unreadNotes(o.Reader, t.book.File.Charter.Terms)
-	list := outgoing(s, versions[len(versions)-1])
+	list := outgoing(versions[len(versions)-1], o)
 	b, roleRule := &Briefing{Texts: list.Texts, Rows: list.Rows, Words: list.Words}, ""
 	b.Notes = slices.Concat(list.Notes, t.warnings(unredacted, whole), t.staleWarnings(), unread)
 	caveats := append(withoutFaults(s), t.caveat(s, "")...)
-	if isForClass(s) {
+	if o.RoleSheet {
 		caveats = t.caveat(s, "") // a role sheet has nothing of the script
 		roleRule = Rule(t.w, &s.Charter, s.Plans[0].Draft.Procedure, s.Plans[0].Draft.Terms) + "."
-		b.Notes = []string{"This is a role sheet for a class scenario, so it does not show the script."}
+		b.Notes = []string{"This is a role sheet, so it lists every term and value, and does not show the script."}
 	}
 	if caveat := faultsCaveat(s); caveat != "" {
 		b.Texts = append(b.Texts, "Caveat: "+caveat)
 	}
-	sent := talksFor(cut.Scenario, o.Reader, report.WithoutIDs(versions...))
+	sent := talksFor(cut.Scenario, o, report.WithoutIDs(versions...))
 	b.Document = sent.document(title, notice, [][]doc.Block{sent.forParty(roleRule, caveats)})
 	return b, ctx.Err()
 }

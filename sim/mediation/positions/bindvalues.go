@@ -20,6 +20,7 @@ import (
 func (b *binder) bindValues(a *Article) {
 	switch old := b.was[a]; {
 	case old == nil:
+	case b.restoreScale(a, old):
 	case a.isRange() && old.isRange():
 		b.bindRange(a, old)
 	case !old.isRange():
@@ -197,8 +198,7 @@ func (b *binder) bindRange(a, old *Article) {
 // keepEnds lets the sheet of one party widen a range only if a stretch or a draft lies beyond it.
 // A party's version has round ends, which say nothing.
 func (b *binder) keepEnds(a, old *Article) {
-	isOfOneParty := len(b.Parties) <= 1 && len(b.old.Parties) > 1 && !b.inWords
-	if !isOfOneParty || old.Min <= a.Min && a.Max <= old.Max {
+	if !b.isOfOneParty() || old.Min <= a.Min && a.Max <= old.Max {
 		return
 	}
 	isBeyond := func(d *Draft) bool {

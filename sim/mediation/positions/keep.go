@@ -28,7 +28,8 @@ func (b *binder) keepCells() {
 			if j < 0 {
 				continue
 			}
-			if !b.HasWording {
+			isAsSent := row.Wording == "" || slices.ContainsFunc(old.Rows, func(o Row) bool { return o.Wording == row.Wording })
+			if !b.HasWording || a.isRange() && b.isOfOneParty() && isAsSent { // a copy lacks the wordings of other numbers
 				a.Rows[i].Wording = old.Rows[j].Wording
 			}
 			for k, d := range b.Drafts {

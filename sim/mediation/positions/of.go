@@ -2,9 +2,9 @@ package positions
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
-	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -71,11 +71,11 @@ func sheetOf(s *model.Scenario, isVersion bool) *Sheet {
 		p.takeWords(sh.Articles, feasible.PartyOf(s, p.ID))
 	}
 	seen := map[string]bool{}
-	sh.withID = map[string]bool{}
+	sh.repeated = map[string]bool{}
 	distinct := func(title *string, id string) { // a sheet knows its columns and articles only by their titles
 		if seen[key(*title)] {
+			sh.repeated[*title] = true
 			*title += " (" + id + ")"
-			sh.withID[*title] = true
 		}
 		seen[key(*title)] = true
 	}
@@ -96,13 +96,8 @@ func sheetOf(s *model.Scenario, isVersion bool) *Sheet {
 	return sh
 }
 
-// TitlesWithIDs returns the names and titles that carry an id, by which they return into their scenario.
-func (sh *Sheet) TitlesWithIDs() []string {
-	parties := terse.Each(sh.Parties, func(p *Party) string { return p.Name })
-	drafts := terse.Each(sh.Drafts, func(d *Draft) string { return d.Title })
-	articles := terse.Each(sh.Articles, func(a *Article) string { return a.Title })
-	return slices.DeleteFunc(slices.Concat(parties, drafts, articles), func(title string) bool { return !sh.withID[title] })
-}
+// RepeatedTitles returns the names and titles that need an id beside them to return into their scenario.
+func (sh *Sheet) RepeatedTitles() []string { return slices.Sorted(maps.Keys(sh.repeated)) }
 
 // addParties adds the capitals that have a vote, and after them the others. Without a procedure, all but observers
 // have one, as they would on a plan that is added to the scenario.

@@ -66,7 +66,7 @@ type Sheet struct {
 
 	wordRows map[string]bool       // in words: the keys of the titles of all rows, also of those without values
 	parts    map[part]bool         // the columns that can have unread cells
-	withID   map[string]bool       // the titles that got an id, because another is the same
+	repeated map[string]bool       // the titles that occur twice, and so got an id
 	byName   map[string][]*Article // see articleNamed
 }
 

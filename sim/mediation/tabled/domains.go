@@ -6,7 +6,6 @@ import (
 
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/mediation/feasible"
 )
 
 // AddDomains lists what a version still tells of the values that its file allows, although nobody has tabled them.
@@ -14,11 +13,8 @@ import (
 func (all *Texts) AddDomains(charter *terms.Charter, record []terms.Entry) {
 	moves := terse.Each(record, func(e terms.Entry) terms.Move { return e.Move })
 	for _, x := range charter.Terms {
-		switch {
-		case x.Kind == terms.KindSet, x.Kind == terms.KindQuantity && keepsEnds(&x, moves):
+		if hasRefused(&x, moves) {
 			all.AddDomain(&x)
-		case x.Step != 0:
-			all.Add("Step size of "+quoted(x.Name()), x.Step.String()+", from "+x.Min.String())
 		}
 	}
 }
@@ -38,12 +34,15 @@ func (all *Texts) AddDomain(x *terms.Term) {
 	all.Add("Values of "+quoted(x.Name()), strings.Join(values, "; "))
 }
 
-// keepsEnds reports whether a quantity has the ends of the file in a version. A scale of a few values does.
-// So does a range that has refused a move: the refusal has told it to all, and the version must refuse again.
-func keepsEnds(x *terms.Term, moves []terms.Move) bool {
+// hasRefused reports whether the range or the capitals that a term allows have refused a move. Only then does a
+// version keep them: the refusal has told them to all, and the version must refuse again.
+func hasRefused(x *terms.Term, moves []terms.Move) bool {
+	if x.Kind != terms.KindQuantity && x.Kind != terms.KindSet {
+		return false
+	}
 	refuses := false
 	check := names(func(term string, v terms.Value) (string, terms.Value) {
-		if term == x.ID && v.Kind == terms.KindQuantity && x.Fault(v) != "" {
+		if term == x.ID && v.Kind == x.Kind && x.Fault(v) != "" {
 			refuses = true
 		}
 		return term, v
@@ -54,5 +53,5 @@ func keepsEnds(x *terms.Term, moves []terms.Move) bool {
 			check.move(terms.Move{Set: m.Draft.Terms})
 		}
 	}
-	return refuses || !feasible.IsRange(x)
+	return refuses
 }

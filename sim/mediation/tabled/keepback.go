@@ -72,6 +72,9 @@ func (t *Table) CheckReplacement(m *terms.Move) error {
 // gapOf returns the option that stands for a gap in a paper. No file can have it.
 func gapOf(plan string) terms.Value { return terms.Choice("?" + plan) }
 
+// otherValue is the option that stands for all the reader's alternatives that the version does not name.
+var otherValue = gapOf("")
+
 // draft returns a paper with its gaps, and with a neutral title if its own is kept back.
 func (t *Table) draft(plan string, d terms.Draft) terms.Draft {
 	if i := slices.Index(t.private.plans, plan); i >= 0 {
@@ -105,6 +108,7 @@ func (t *Table) addOptions(x terms.Term) terms.Term {
 		}
 	}
 	if x = t.lists.term(x); x.Kind == terms.KindChoice {
+		x.Options = append(slices.Clip(x.Options), otherValue.Choice)
 		for _, plan := range t.private.gaps[x.ID] {
 			x.Options = append(slices.Clip(x.Options), gapOf(plan).Choice)
 			t.withheld.put(nameOf(x.ID, gapOf(plan)))

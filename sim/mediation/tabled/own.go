@@ -69,9 +69,9 @@ func (t *Table) cutParty(p model.Party, hasTexts bool) model.Party {
 	if p.Policy == nil {
 		return p
 	}
-	cut := func(limits [][]terms.Test, keepAll, isRedLine bool) (kept [][]terms.Test) {
+	cut := func(limits [][]terms.Test, cutTest func(terms.Test) terms.Test, keepAll, isRedLine bool) (kept [][]terms.Test) {
 		for _, limit := range limits {
-			limit = terse.Each(limit, t.cutTest)
+			limit = terse.Each(limit, cutTest)
 			isInWords := t.position != nil || t.own.Written[limit[0].Term] != nil
 			isAlone := isRedLine && !isInWords && len(limit) == 1 && t.needed.has(name{term: limit[0].Term})
 			if keepAll || isAlone || !slices.ContainsFunc(limit, func(x terms.Test) bool { return !t.canHold(x) }) {
@@ -82,7 +82,9 @@ func (t *Table) cutParty(p model.Party, hasTexts bool) model.Party {
 	}
 	own := *p.Policy
 	singles := terse.Each(slices.Concat(own.Accepts...), func(x terms.Test) []terms.Test { return []terms.Test{x} })
-	own.RedLines, own.Needs, own.Accepts = cut(own.RedLines, false, true), cut(own.Needs, hasTexts, false), cut(singles, false, false)
+	own.RedLines = cut(own.RedLines, t.keepingAlternatives(terms.OpNot), false, true)
+	own.Needs = cut(own.Needs, t.keepingAlternatives(terms.OpIn), hasTexts, false)
+	own.Accepts = cut(singles, t.cutTest, false, false)
 	p.Policy = &own
 	return p
 }
@@ -97,6 +99,23 @@ func (t *Table) cutTest(x terms.Test) terms.Test {
 		})
 	}
 	return x
+}
+
+// keepingAlternatives returns cutTest for limits in which op lists what would satisfy the reader. If only some
+// of those values remain, a placeholder stands for the rest, or the limit would seem stricter than it is.
+func (t *Table) keepingAlternatives(op terms.Op) func(terms.Test) terms.Test {
+	return func(x terms.Test) terms.Test {
+		cut := t.cutTest(x)
+		if x.Op != op || len(cut.Values) == 0 || len(cut.Values) == len(x.Values) {
+			return cut
+		}
+		if x.Values[0].Kind != terms.KindChoice { // a duration has no placeholder, and no words of others
+			return x
+		}
+		t.unnamed.put(nameOf(x.Term, otherValue))
+		cut.Values = append(cut.Values, otherValue)
+		return cut
+	}
 }
 
 func isEmpty(x terms.Test) bool { return x.Op == terms.OpIn && len(x.Values) == 0 }

@@ -30,16 +30,10 @@ func (p *private) touches(term string) bool {
 	return slices.Contains(p.rows, term) || p.values[term] != nil || p.gaps[term] != nil
 }
 
-// Withheld returns the ids of the articles that no party's version names. A row in which a party has marked
-// a value is an issue even if its title could be one of remarks, but not if the title mentions a limit.
+// Withheld returns the ids of the articles that no party's version names. It must not depend on any party's limits.
 func Withheld(s *model.Scenario) (ids []string) {
-	marked := set{}
-	for _, p := range s.Parties {
-		names(marked.add).party(p)
-	}
 	for _, x := range s.Charter.Terms {
-		mayBeRemarks := remarks.MayBe(x.Title) && !marked.has(name{term: x.ID})
-		looksPrivate := mayBeRemarks || remarks.MentionsLimit(x.Name())
+		looksPrivate := remarks.MayBe(x.Title) || remarks.MentionsLimit(x.Name())
 		if slices.Contains(s.Withheld, x.ID) || looksPrivate && !slices.Contains(s.NotWithheld, x.ID) {
 			ids = append(ids, x.ID)
 		}

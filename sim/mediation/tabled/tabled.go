@@ -72,11 +72,12 @@ type Table struct {
 	needed  set // the version refers to it
 	working set // a working text has it
 
-	reader   string
-	own      model.Party               // the reader, as the whole scenario has it
-	written  set                       // the articles on which some party has words
-	position []terms.Setting           // that is assumed of the reader
-	numbers  map[string][]terms.Number // by term: those that the version has
+	reader    string
+	own       model.Party               // the reader, as the whole scenario has it
+	written   set                       // the articles on which some party has words
+	position  []terms.Setting           // that is assumed of the reader
+	numbers   map[string][]terms.Number // by term: those that the version has
+	durations map[string][]terms.Value  // likewise
 
 	whole    *model.Scenario
 	private  *private
@@ -98,7 +99,7 @@ func New(whole *model.Scenario, reader string) *Table {
 			names(t.working.add).draft(p.Draft)
 		}
 	}
-	t.own, t.written = partyOf(whole, reader), set{}
+	t.own, t.written, t.durations = partyOf(whole, reader), set{}, map[string][]terms.Value{}
 	t.whole, t.private = whole, privateIn(whole, reader, nil)
 	t.lists, t.withheld, t.unnamed, t.neutral = lists{}, set{}, set{}, set{}
 	for _, p := range whole.Parties {
@@ -115,8 +116,11 @@ func New(whole *model.Scenario, reader string) *Table {
 
 // need is a [names] that notes what the version refers to.
 func (t *Table) need(term string, v terms.Value) (string, terms.Value) {
-	if v.Kind == terms.KindQuantity {
+	switch v.Kind {
+	case terms.KindQuantity:
 		t.numbers[term] = append(t.numbers[term], v.Quantity)
+	case terms.KindDuration:
+		t.durations[term] = append(t.durations[term], v)
 	}
 	return t.needed.add(term, v)
 }
@@ -183,7 +187,7 @@ func (t *Table) Cut(s *model.Scenario) {
 	wordings, links := s.Wordings, s.Requirements
 	s.Wordings, s.Requirements = nil, nil
 	for _, w := range wordings {
-		w.Test = t.lists.test(w.Test)
+		w.Test = t.withoutBounds(t.lists.test(w.Test))
 		if t.showsAll(w.Test) && !isPrivateOn(t.whole, w.Test.Term, w.Text) {
 			s.Wordings = append(s.Wordings, model.Wording{Test: names(t.rename).test(w.Test), Text: w.Text})
 		}
@@ -225,10 +229,38 @@ func (t *Table) rename(term string, v terms.Value) (string, terms.Value) {
 	return term, v
 }
 
-// showsAll reports whether some tests name only articles and options that are tabled.
+// hides reports whether the version cannot name a value.
+func (t *Table) hides(term string, v terms.Value) bool {
+	if v.Kind == terms.KindQuantity {
+		return !slices.Contains(t.numbers[term], v.Quantity)
+	}
+	return !t.shown.has(nameOf(term, v))
+}
+
+// showsAll reports whether some tests name only articles and values that are tabled.
 func (t *Table) showsAll(tests ...terms.Test) bool {
 	return !slices.ContainsFunc(tests, func(x terms.Test) bool {
-		isHidden := func(v terms.Value) bool { return v.Kind == terms.KindChoice && !t.shown.has(nameOf(x.Term, v)) }
+		isHidden := func(v terms.Value) bool { return t.hides(x.Term, v) }
 		return !t.shown.has(name{term: x.Term}) || isEmpty(x) || slices.ContainsFunc(x.Values, isHidden)
 	})
+}
+
+// withoutBounds rewrites a test of a number or a duration as a list of the version's values that pass it.
+func (t *Table) withoutBounds(x terms.Test) terms.Test {
+	if len(x.Values) == 0 {
+		return x
+	}
+	var known []terms.Value
+	switch x.Values[0].Kind {
+	case terms.KindQuantity:
+		known = terse.Each(t.numbers[x.Term], terms.Quantity)
+	case terms.KindDuration:
+		known = t.durations[x.Term]
+	default:
+		return x
+	}
+	passes := func(v terms.Value) bool {
+		return !t.hides(x.Term, v) && x.Holds([]terms.Setting{{Term: x.Term, Value: v}})
+	}
+	return terms.Test{Term: x.Term, Op: terms.OpIn, Values: terse.Filter(known, passes)}
 }

@@ -1,6 +1,7 @@
 package tabled
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -32,8 +33,9 @@ func (t *Table) cutTerms(s *model.Scenario) {
 			continue
 		}
 		neutralOptions := t.cutOptions(&x)
-		t.cutRange(&x)
+		t.cutDomain(&x)
 		x.Durations = slices.DeleteFunc(slices.Clone(x.Durations), func(d terms.Duration) bool { return !t.needed.has(nameOf(x.ID, terms.Span(d))) })
+		slices.SortFunc(x.Durations, func(a, b terms.Duration) int { return cmp.Compare(a.Nominal(), b.Nominal()) })
 		if t.shown.has(article) {
 			x.ID = taken.shown(x.ID, x.Title)
 		} else {
@@ -132,22 +134,21 @@ func (t *Table) cutWords(p model.Party) model.Party {
 	return p
 }
 
-// cutRange makes a range of the numbers that the version has: from 0 to the power of ten above them.
-// The ends in the file can come from the numbers of others. [Texts.AddDomains] lists what stays.
-func (t *Table) cutRange(x *terms.Term) {
+// cutDomain lets a set have any capitals, and a quantity any number from 0 to the power of ten above those that
+// the version has. The ends and the step in the file can come from the numbers of others.
+func (t *Table) cutDomain(x *terms.Term) {
+	if hasRefused(x, terse.Each(t.moves, func(m takenMove) terms.Move { return m.Move })) {
+		return
+	}
+	x.Members = nil
 	if x.Kind != terms.KindQuantity {
 		return
 	}
-	if keepsEnds(x, terse.Each(t.moves, func(m takenMove) terms.Move { return m.Move })) {
-		return
-	}
-	numbers, step := append(t.numbers[x.ID], 0), max(x.Step, 1)
-	low := terms.Number(0)
+	numbers := append(t.numbers[x.ID], 0)
+	x.Min, x.Max, x.Step = 0, powerAbove(slices.Max(numbers)), 0
 	if least := slices.Min(numbers); least < 0 {
-		low = -powerAbove(-least)
+		x.Min = -powerAbove(-least)
 	}
-	x.Min = low + ((x.Min-low)%step+step)%step // the steps stay where they are
-	x.Max = powerAbove(max(slices.Max(numbers), x.Min))
 }
 
 // powerAbove returns the least power of ten above n, from 10, or n if a range cannot reach so far.

@@ -32,6 +32,17 @@ func ForFlag() cli.Flag {
 		DefaultText: "nothing is hidden"}
 }
 
+// SimulatedFlag returns --simulated, for a command with --for.
+func SimulatedFlag() cli.Flag {
+	return &cli.BoolFlag{Name: "simulated", Usage: "with --for: include the other parties' simulated moves, " +
+		"which can reveal their red lines and needs", DisableDefaultText: true, Action: func(c *cli.Context, on bool) error {
+		if on && !c.IsSet("for") {
+			return Usagef("%s: --simulated requires --for; your own output always includes the simulated moves", c.Command.Name)
+		}
+		return nil
+	}}
+}
+
 // CheckFor returns an error if --for names no capital of the scenario. An empty value is one, too:
 // a script with an unset variable must not get everybody's secrets.
 func CheckFor(c *cli.Context, s *model.Scenario) error {
@@ -42,18 +53,6 @@ func CheckFor(c *cli.Context, s *model.Scenario) error {
 		return Usagef("%s: --for: %v", c.Command.Name, err)
 	}
 	return nil
-}
-
-// WarnFor prints what the sender of the version that --for names should know first.
-// It needs the played run, since the moves decide what the version has.
-func (e *Env) WarnFor(c *cli.Context, run *report.Run) {
-	if !c.IsSet("for") {
-		return
-	}
-	version, err := run.For(PartyOf(c.String("for"), run.Scenario))
-	if err == nil {
-		e.PrintOutgoing(report.OutgoingOf(version))
-	}
 }
 
 // PrintOutgoing prints the sender's list on standard error, so that it never becomes part of the copy.

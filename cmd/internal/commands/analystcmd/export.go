@@ -35,7 +35,8 @@ whose limits it leaves out.
 With --for, the output includes only what was said and proposed, plus that
 party's own red lines and needs. Parley then lists the free text, rows and
 other parties' statements that the copy discloses, so that you can review
-them.
+them. For a role-play, --role-sheet writes a student's sheet instead. A file
+with "questions" or "news" needs --role-sheet or --role-sheet=false.
 
 Exit status:
   0  the file was written
@@ -51,8 +52,8 @@ func ExportCommand(e *console.Env) *cli.Command {
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write to file `F` (.docx, .html, .md, .xlsx or .csv)"},
 			console.ForFlag(),
-			console.BoolFlag("simulated", "with --for: include the other parties' simulated votes, "+
-				"which can reveal their red lines and needs"),
+			console.SimulatedFlag(),
+			console.BoolFlag("role-sheet", "with --for: list every term and value, proposed or not, and omit the script"),
 			&cli.StringSliceFlag{Name: "without", Usage: "with --for: omit the row titled `ROW`, " +
 				"for example to hide your notes; can be repeated"},
 			&cli.StringFlag{Name: "since", Usage: "start the briefing with the changes since scenario `OLD`"},
@@ -68,8 +69,8 @@ func export(e *console.Env, c *cli.Context) error {
 	case !slices.Contains([]string{"docx", "html", "md", "xlsx", "csv"}, o.Format):
 		return console.Usagef("export: expected -o with a .docx, .html, .md, .xlsx or .csv file\n" +
 			"For example, use -o briefing.docx or -o positions.xlsx.")
-	case o.Simulated && !c.IsSet("for"):
-		return console.Usagef("export: --simulated requires --for; the mediator's briefing always includes the simulated votes")
+	case c.IsSet("role-sheet") && !c.IsSet("for"):
+		return console.Usagef("export: --role-sheet requires --for, which names the role")
 	case c.IsSet("without") && !c.IsSet("for"):
 		return console.Usagef("export: --without requires --for; the mediator's briefing always includes every row")
 	}
@@ -80,6 +81,12 @@ func export(e *console.Env, c *cli.Context) error {
 	if err := console.CheckFor(c, src.Scenario); err != nil {
 		return err
 	}
+	if c.IsSet("for") && !c.IsSet("role-sheet") && editor.MayBeForClass(src.Scenario) {
+		return console.Usagef("export: %s has questions or news, so choose the kind of copy\n"+
+			"For a student, add --role-sheet: it lists every term and value, and omits the script.\n"+
+			"For a party, add --role-sheet=false: it shows the script's moves, and only the proposed values.", src.File)
+	}
+	o.RoleSheet = c.Bool("role-sheet")
 	o.Reader = console.PartyOf(c.String("for"), src.Scenario)
 	if c.IsSet("since") {
 		old, err := inputs.LoadOne(e, c.String("since"))

@@ -24,32 +24,31 @@ script:
   - {at: day 2, propose: qzd, by: north}
 `
 
-func TestTheSenderLearnsOfEachIDInASheet(t *testing.T) {
-	sent := 0
-	for seed := range uint64(30) {
+func isRepeatedTitle(err error) bool {
+	return err != nil && strings.Contains(err.Error(), "change one of the two titles")
+}
+
+func TestASheetHasNoIDBesideATitle(t *testing.T) {
+	refused := 0
+	const seeds = 30
+	for seed := range uint64(seeds) {
 		r := rand.New(rand.NewPCG(seed, 5))
-		title := func() string { return oneOf(r, "Zone", "zone", "Offer", "North", "South") }
-		src := fmt.Sprintf(fourTitles, title(), title(), title(), title())
-		s, err := scenarios.Parse("s.yaml", []byte(src))
+		title := func() string { return oneOf(r, "Zone", "zone", "Offer", "Truce", "North", "South") }
+		s, err := scenarios.Parse("s.yaml", fmt.Appendf(nil, fourTitles, title(), title(), title(), title()))
 		if err != nil {
 			t.Fatal(err)
 		}
 		x, err := editor.ExportWithout(t.Context(), s, editor.ExportOptions{Format: "csv", Reader: "south"})
-		if err != nil {
+		switch {
+		case isRepeatedTitle(err):
+			refused++
+		case err != nil:
 			t.Fatal(err)
-		}
-		list := strings.Join(x.Texts, "\n")
-		for _, id := range []string{"qza", "qzb", "qzc", "qzd"} {
-			isSent := strings.Contains(x.Content, id)
-			if isSent {
-				sent++
-			}
-			if isSent != strings.Contains(list, id) {
-				t.Errorf("seed %d: want %s in both or in neither:\n%s\n%s", seed, id, x.Content, list)
-			}
+		case strings.Contains(x.Content, "qz"):
+			t.Errorf("seed %d: the sheet has an id:\n%s", seed, x.Content)
 		}
 	}
-	if sent == 0 {
-		t.Error("no sheet has needed an id")
+	if refused == 0 || refused == seeds {
+		t.Errorf("%d of %d sheets were refused", refused, seeds)
 	}
 }

@@ -126,6 +126,7 @@ type question struct {
 	Same   []string `json:"same"`   // for "open": titles that were changed, as "OLD=NEW"
 
 	Simulated bool     `json:"simulated"` // for "export": a party's version also has the computed answers of the others
+	RoleSheet bool     `json:"roleSheet"` // for "export": see [ExportOptions]
 	Without   []string `json:"without"`   // for "export": the rows that it leaves out
 
 	Work *lesson.Work `json:"work"` // what a student has done in the exercise to which the file belongs
@@ -237,6 +238,7 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 		"counts":   func() (any, error) { return counts(ctx, q) },               // who can block a plan, and how many texts all would accept, in a few words
 		"values":   func() (any, error) { return previewValues(q.Lines), nil },  // how the form reads the values of a term
 		"open":     func() (any, error) { return open(q) },                      // a file as text, or the scenario that a spreadsheet means
+		"class":    func() (any, error) { return MayBeForClass(q.s), nil },      // whether to offer a role sheet
 		"readers":  func() (any, error) { return readers(q.s), nil },            // for whom a briefing can be written
 		"export":   func() (any, error) { return export(ctx, q) },               // a briefing or a spreadsheet
 		"exercise": func() (any, error) { return e.exercise(ctx, q, progress) }, // what a student does in an exercise

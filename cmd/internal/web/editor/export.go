@@ -38,12 +38,13 @@ type ExportOptions struct {
 	Reader string
 
 	Simulated bool            // a party's briefing also holds the computed answers of the others
+	RoleSheet bool            // a party's copy has every term and value, and nothing of the script
 	Since     *model.Scenario // the mediator's briefing begins with what moved since this scenario
 }
 
 // export answers the question "export".
 func export(ctx context.Context, q *question) (*Exported, error) {
-	o := ExportOptions{Format: q.Format, Reader: q.For, Simulated: q.Simulated}
+	o := ExportOptions{Format: q.Format, Reader: q.For, Simulated: q.Simulated, RoleSheet: q.RoleSheet}
 	if q.Since != "" {
 		o.Since, _ = parse(q.Since)
 		if o.Since == nil {
@@ -68,7 +69,7 @@ func ExportWithout(ctx context.Context, s *model.Scenario, o ExportOptions, rows
 	if len(rows) > 0 && o.Reader == "" {
 		return nil, errors.New("cannot omit rows from the mediator's copy; select a party to export for")
 	}
-	options := briefing.Options{Reader: o.Reader, Simulated: o.Simulated, Since: o.Since, Without: rows}
+	options := briefing.Options{Reader: o.Reader, Simulated: o.Simulated, RoleSheet: o.RoleSheet, Since: o.Since, Without: rows}
 	if o.Since != nil && (o.Reader != "" || o.Format == "csv" || o.Format == "xlsx") {
 		return nil, errors.New("only the mediator's briefing can compare rounds, because the " +
 			"comparison reveals every party's limits")
@@ -127,6 +128,10 @@ func (x *Exported) spreadsheet(ctx context.Context, s *model.Scenario, format st
 	x.Content = content.String()
 	return err
 }
+
+// MayBeForClass reports whether the sender must choose between a role sheet and an ordinary copy. Neither is a safe
+// default: one discloses every value, and the other shows students the script.
+func MayBeForClass(s *model.Scenario) bool { return len(s.Questions)+len(s.News) > 0 }
 
 // readers returns for whom there can be a party's version.
 func readers(s *model.Scenario) (all []map[string]string) {

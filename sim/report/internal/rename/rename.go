@@ -20,7 +20,7 @@ import (
 // Kind says what an id stands for.
 type Kind string
 
-// The kinds of ids, as the sender's list calls them.
+// The kinds of ids. Each name is also the stem of a new id if a title gives none.
 const (
 	Capital   Kind = "Party"
 	Plan      Kind = "Plan"
@@ -135,7 +135,7 @@ func New(ids []ID, titles Titles) Table {
 // stemOf makes a short id from a title: the rules limit the bytes of an id.
 func stemOf(title string) string {
 	const maxBytes = 40
-	id := scenarios.IDFrom(title)
+	id := strings.ToLower(scenarios.IDFrom(title))
 	return strings.ToValidUTF8(id[:min(len(id), maxBytes)], "")
 }
 

@@ -61,7 +61,7 @@ function notesOf({ holds, notes = [], words }) {
 /**
  * briefing shows a briefing as it will be printed.
  * @param {Ask} ask
- * @param {{for?: string, simulated?: boolean, since?: string}} version for the id of a party or "everyone"; without it, for the mediator.
+ * @param {{for?: string, simulated?: boolean, roleSheet?: boolean, since?: string}} version for the id of a party or "everyone"; without it, for the mediator.
  *   since is the file of an earlier round
  * @param {boolean} [print] opens the browser's dialog for printing at once
  */
@@ -106,19 +106,28 @@ export async function briefing(ask, version, print) {
 /**
  * forOneParty asks whom a briefing is for.
  * @param {Ask} ask
- * @param {(version: {for: string, simulated: boolean}) => void} open
+ * @param {(version: {for: string, simulated: boolean, roleSheet: boolean}) => void} open
  */
 export async function forOneParty(ask, open) {
   /** @type {{id: string, name: string}[]} */
   const readers = await ask("readers");
   const simulated = h("input", { type: "checkbox" });
+  /** @type {boolean} */
+  const mayBeForClass = await ask("class");
+  const [roleSheet, ordinary] = [0, 1].map(() => h("input", { type: "radio", name: "kind-of-copy", onchange: () => allow(true) }));
+  const kinds = mayBeForClass ? h("fieldset.outgoing", {}, h("legend", {}, "This file has questions or news. Choose the kind of copy first."),
+    h("label.check", {}, roleSheet, "A student’s role sheet: every term and value, and nothing of the script."),
+    h("label.check", {}, ordinary, "A party’s copy: the script’s moves, and only the proposed values.")) : null;
+  const buttons = readers.map(({ id, name }) => button(name, () => {
+    el.close();
+    open({ for: id, simulated: simulated.checked, roleSheet: roleSheet.checked });
+  }));
+  const allow = (/** @type {boolean} */ isAllowed) => buttons.forEach((b) => (b.disabled = !isAllowed));
+  allow(!mayBeForClass);
   const el = dialog("Briefing for one party", h("p", {}, "Includes this party’s position and limits, the proposed plans, " +
     "and what the others said. The position and limits come from your own notes, so review them before sending."),
     h("label.check", {}, simulated, "Include the votes that Parley computed for the other parties. These may reveal their limits."),
-    h("div.column", {}, readers.map(({ id, name }) => button(name, () => {
-      el.close();
-      open({ for: id, simulated: simulated.checked });
-    }))));
+    kinds, h("div.column", {}, buttons));
 }
 
 /**

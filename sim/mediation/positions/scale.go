@@ -1,0 +1,72 @@
+package positions
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// A party's copy shows each number as a round range without a step. This file puts such a range back on the
+// scale of its scenario.
+
+// isOfOneParty reports whether the sheet can be a party's copy.
+func (b *binder) isOfOneParty() bool {
+	return len(b.Parties) <= 1 && len(b.old.Parties) > 1 && !b.inWords
+}
+
+// restoreScale gives a range of a party's copy the step or the short list of the scenario. It reports whether the
+// article needs no further binding. A sheet that has a step of its own, or a draft between two steps, changes the scale.
+func (b *binder) restoreScale(a, old *Article) bool {
+	if !b.isOfOneParty() || !a.isRange() || old.Kind != terms.KindQuantity {
+		return false
+	}
+	hasNoStep := a.Step == grainOf([]terms.Value{terms.Quantity(a.Step)}) && terms.One%a.Step == 0
+	isOffScale := func(d *Draft) bool {
+		choice, isSet := d.Choices[a]
+		return isSet && ((choice.Number-old.Min)%old.Step != 0 || !old.isRange() && !old.has(choice.Number))
+	}
+	if old.stepless || !hasNoStep || slices.ContainsFunc(b.Drafts, isOffScale) {
+		return false
+	}
+	if !old.isRange() {
+		b.restoreList(a, old)
+		return true
+	}
+	if a.Step > old.Step {
+		b.refine(a, old)
+	}
+	below := func(n terms.Number) terms.Number { return n - ((n-old.Min)%old.Step+old.Step)%old.Step }
+	var rows []Row
+	var from []int
+	for i, row := range a.Rows {
+		if row.From, row.To = below(row.From+old.Step-1), below(row.To); row.From <= row.To {
+			rows, from = append(rows, row), append(from, i)
+		}
+	}
+	if rows != nil {
+		b.rearrange(a, rows, from)
+		a.Min, a.Max, a.Step = rows[0].From, rows[len(rows)-1].To, old.Step
+	}
+	return false
+}
+
+// restoreList gives each number of a short scale the cells of the stretch in which it lies.
+func (b *binder) restoreList(a, old *Article) {
+	from := make([]int, len(old.Rows))
+	for j, row := range old.Rows {
+		n := row.low.Quantity
+		from[j] = slices.IndexFunc(a.Rows, func(stretch Row) bool { return stretch.From <= n && n < stretch.To+a.Step })
+		if from[j] < 0 {
+			b.kept[a] = append(b.kept[a], row)
+		}
+	}
+	a.Rows = slices.Clone(old.Rows) // so that they count as a list while the cells move
+	b.rearrange(a, a.Rows, from)
+	for _, d := range b.Drafts {
+		if choice, isSet := d.Choices[a]; isSet {
+			choice.Row = slices.IndexFunc(a.Rows, func(row Row) bool { return row.low.Quantity == choice.Number })
+			d.Choices[a] = choice
+		}
+	}
+	a.Min, a.Max, a.Step, a.Unit = old.Min, old.Max, old.Step, old.Unit
+}
