@@ -137,7 +137,7 @@ func TestVersions(t *testing.T) {
 	s := load(t, "fallback-leaks")
 	check(t, "what was said", markdown(t, s, Options{Reader: "south"}), "| no vote recorded |", "Refuses “Never”", "!15 years", "!no known objection", "!rejected")
 	check(t, "simulated", markdown(t, s, Options{Reader: "south", Simulated: true}), "| no known objection |", "would refuse", "!15 years")
-	check(t, "a need of its own", markdown(t, s, Options{Reader: "north"}), "Needs “Never”", "!15 years")
+	check(t, "a need of its own", markdown(t, s, Options{Reader: "north"}), "Needs “Never or Withheld value 1”", "!15 years")
 	check(t, "points", fmt.Sprint(everythingFor(t, load(t, "untabled-option-leaks"), "south")), "Stays with North", "!Leased")
 	check(t, "silence", markdown(t, load(t, "silence-accepts"), Options{Reader: "north"}), "No objection is recorded", "!They have a deal")
 }

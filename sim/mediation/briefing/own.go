@@ -134,6 +134,10 @@ func (t *Talks) scoreSheet(own *model.Party) *doc.Table {
 	}
 	for _, term := range t.book.File.Charter.Terms {
 		a := matrix.Alone(&term, tests[term.ID])
+		if feasible.OnlyListed(&term, tests[term.ID]) {
+			named := feasible.Named(tests[term.ID])
+			a.Choices = terse.Filter(a.Choices, func(c feasible.Choice) bool { return slices.ContainsFunc(named, c.Has) })
+		}
 		rows := terse.Each(a.Choices, func(c feasible.Choice) []doc.Text {
 			points := policy.ScoreOf(scoresOf(t.s, t.reader, a.ID), feasible.With(nil, a.ID, &c.Low))
 			return []doc.Text{doc.In(doc.Plain, a.Describe(t.w, c)), doc.In(doc.Plain, points.String())}[:len(table.Head)-1]

@@ -53,6 +53,15 @@ func IsRange(t *terms.Term) bool {
 	return t.Kind == terms.KindQuantity && (t.Step == 0 || (t.Max-t.Min)/t.Step >= 7)
 }
 
+// OnlyListed reports whether the tests of a range without a step name several single numbers, and no bound.
+// In a party's copy, the numbers between them may be values that the file does not allow.
+func OnlyListed(t *terms.Term, tests []terms.Test) bool {
+	named := Named(tests)
+	hasSeveral := slices.ContainsFunc(named, func(v terms.Value) bool { return !v.Equal(named[0]) })
+	isOther := func(x terms.Test) bool { return x.Op != terms.OpIn }
+	return t.Kind == terms.KindQuantity && t.Step == 0 && hasSeveral && !slices.ContainsFunc(tests, isOther)
+}
+
 // Stretches cuts the range of a quantity wherever one of the tests changes its result.
 func Stretches(t *terms.Term, tests []terms.Test) []Choice {
 	grain := max(t.Step, 1)

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -145,7 +146,8 @@ func (sh *Sheet) add(s *model.Scenario, w wording.Words, t *terms.Term, tests []
 		}
 	}
 	var choices []feasible.Choice
-	if feasible.IsRange(t) {
+	listsNamed := isVersion && feasible.OnlyListed(t, tests)
+	if feasible.IsRange(t) && !listsNamed {
 		if a.stepless = a.Step == 0; a.stepless {
 			a.Step = grainOf(append(named, terms.Quantity(t.Min), terms.Quantity(t.Max)))
 		}
@@ -160,6 +162,9 @@ func (sh *Sheet) add(s *model.Scenario, w wording.Words, t *terms.Term, tests []
 		}
 	} else {
 		for _, v := range feasible.Values(t, named) {
+			if listsNamed && !slices.ContainsFunc(named, v.Equal) {
+				continue
+			}
 			if isVersion && t.Kind == terms.KindFlag && len(s.Plans) > 0 && !slices.ContainsFunc(inPlans, v.Equal) {
 				continue
 			}

@@ -2,8 +2,11 @@ package positions
 
 import (
 	"slices"
+	"strings"
+	"unicode"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 )
 
 // A party's copy shows each number as a round range without a step. This file puts such a range back on the
@@ -17,6 +20,10 @@ func (b *binder) isOfOneParty() bool {
 // restoreScale gives a range of a party's copy the step or the short list of the scenario. It reports whether the
 // article needs no further binding. A sheet that has a step of its own, or a draft between two steps, changes the scale.
 func (b *binder) restoreScale(a, old *Article) bool {
+	if b.isOfOneParty() && a.Kind == terms.KindChoice && old.isRange() {
+		b.restoreNumbers(a, old)
+		return false
+	}
 	if !b.isOfOneParty() || !a.isRange() || old.Kind != terms.KindQuantity {
 		return false
 	}
@@ -48,6 +55,26 @@ func (b *binder) restoreScale(a, old *Article) bool {
 		a.Min, a.Max, a.Step = rows[0].From, rows[len(rows)-1].To, old.Step
 	}
 	return false
+}
+
+// restoreNumbers makes stretches of some single numbers that were read as words, if the range has them all.
+func (b *binder) restoreNumbers(a, old *Article) {
+	rows := slices.Clone(a.Rows)
+	for i, row := range rows {
+		digits := strings.TrimFunc(strings.TrimSuffix(row.Label, old.Unit), func(r rune) bool { return !unicode.IsDigit(r) && r != '-' })
+		n, err := scenarios.ReadNumber(strings.ReplaceAll(digits, ",", ""))
+		if err != nil || !old.has(n) || i > 0 && n <= rows[i-1].From {
+			return
+		}
+		rows[i].From, rows[i].To, rows[i].Value = n, n, ""
+	}
+	for _, d := range b.Drafts {
+		if choice, isSet := d.Choices[a]; isSet {
+			d.Choices[a] = Choice{choice.Row, rows[choice.Row].From}
+		}
+	}
+	a.Kind, a.Rows, a.Step, a.Unit = old.Kind, rows, old.Step, old.Unit
+	a.Min, a.Max = rows[0].From, rows[len(rows)-1].To
 }
 
 // restoreList gives each number of a short scale the cells of the stretch in which it lies.

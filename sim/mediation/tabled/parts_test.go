@@ -94,12 +94,12 @@ func TestARangeComesFromItsNumbers(t *testing.T) {
 		{-500, 500, 0, []terms.Number{-20}, "-100..10"},
 		{-50, 500, 0, []terms.Number{-20}, "-100..10"},
 		{-500, 500, 7, []terms.Number{-3}, "-10..10"},
-		{-501, 500, 7, []terms.Number{-4}, "-4..10"},
-		{1, 4, 1, []terms.Number{2}, "1..4"},
+		{-501, 500, 7, []terms.Number{-4}, "-10..10"},
+		{1, 4, 1, []terms.Number{2}, "0..10"},
 	} {
 		table := &Table{numbers: map[string][]terms.Number{"x": terse.Each(c.numbers, func(n terms.Number) terms.Number { return n * terms.One })}}
 		x := terms.Term{ID: "x", Kind: terms.KindQuantity, Min: c.min * terms.One, Max: c.max * terms.One, Step: c.step * terms.One}
-		if table.cutRange(&x); fmt.Sprint(x.Min, "..", x.Max) != c.want {
+		if table.cutDomain(&x); fmt.Sprint(x.Min, "..", x.Max) != c.want {
 			t.Errorf("%+v: got %s..%s", c, x.Min, x.Max)
 		}
 	}
@@ -109,7 +109,7 @@ func TestARangeStillRefusesAMove(t *testing.T) {
 	table, offer := &Table{}, terms.Quantity(8*terms.One)
 	table.Take(terms.Move{Set: []terms.Setting{{Term: "x", Value: offer}}}, true)
 	x := terms.Term{ID: "x", Kind: terms.KindQuantity, Max: 7 * terms.One}
-	if table.cutRange(&x); x.Fault(offer) == "" {
+	if table.cutDomain(&x); x.Fault(offer) == "" {
 		t.Errorf("the range has become %s..%s", x.Min, x.Max)
 	}
 }

@@ -31,9 +31,15 @@ func (p *private) touches(term string) bool {
 }
 
 // Withheld returns the ids of the articles that no party's version names. It must not depend on any party's limits.
+// A row from which a move computes a date or a condition, such as "How long", is no row of remarks.
 func Withheld(s *model.Scenario) (ids []string) {
+	computed := set{}
+	for _, m := range scripted(s) {
+		computed.addComputed(m)
+	}
 	for _, x := range s.Charter.Terms {
-		looksPrivate := remarks.MayBe(x.Title) || remarks.MentionsLimit(x.Name())
+		mayBeRemarks := remarks.MayBe(x.Title) && !computed.has(name{term: x.ID})
+		looksPrivate := mayBeRemarks || remarks.MentionsLimit(x.Name())
 		if slices.Contains(s.Withheld, x.ID) || looksPrivate && !slices.Contains(s.NotWithheld, x.ID) {
 			ids = append(ids, x.ID)
 		}

@@ -143,9 +143,9 @@ func TestAVersionShowsItsGaps(t *testing.T) {
 		{"a reference to nothing", chair + "Zone,,,Same as North", gap, ""},
 		{"a reference among numbers", chair + "Zone,735,At most 40 (red line),Same as North", gap + " && !735", ""},
 		{"a row without marks", papers + "Risk assessment,Zzq folds,Zzq is split", "Withheld article 1 && !Risk", ""},
-		{"a row with marks", values + "Water sources,Shared,x,needs,refuses\n,Local,,,", "Water sources && !Withheld", ""},
-		{"another", values + "Private property,Shared,x,needs,\n,Local,,,", "Private property && !Withheld", ""},
-		{"a row with a red line", papers + "Water sources,Shared (red line),Local", "Water sources && !Withheld", ""},
+		{"a row with marks", values + "Water sources,Shared,x,needs,refuses\n,Local,,,", "Withheld article 1 && !Water", ""},
+		{"another", values + "Private property,Shared,x,needs,\n,Local,,,", "Withheld article 1 && !Private property", ""},
+		{"a row with a red line", papers + "Water sources,Shared (red line),Local", "Withheld article 1 && !Water", ""},
 		{"a plan of the round before", papers + "Zone,Near (zzq) (red line),Far" + next +
 			"Issue,Second (by North),South (by South)\nAid,Now,Later\nZone,Half,Far", gap + " && Half", ""},
 		{"a mark that is taken back", papers + "Zone,Near (for now) (red line),Far" + next +

@@ -213,7 +213,7 @@ func TestVersionHasNoTitleThatMentionsALimit(t *testing.T) {
 capitals: {north: {%s}, south: {policy: consent}, isle: {}}
 terms:
   zone: {title: "%s", choice: {wide: 30 km, narrow: 10 km}}
-  water: {title: Water sources, choice: {shared: Shared, split: Split}}
+  water: {title: Water sources, withheld: false, choice: {shared: Shared, split: Split}}
 procedure: {rule: unanimous, members: [north, south], window: 5d}
 plans:
   %s: {title: "%s", terms: {zone: wide, water: shared}}
