@@ -105,12 +105,14 @@ func (a *Article) readFlag() bool {
 func (r *reader) readKind(a *Article, ticked []*Column) {
 	old := r.known[key(a.Title)]
 	isOld := func(row Row) bool { return old != nil && old.hasLabel(key(row.Label)) }
+	isStretch := func(row Row) bool { return !isOld(row) && looksLikeRange(row.Label) }
+	cutsScale := old != nil && old.Kind == terms.KindQuantity && slices.ContainsFunc(a.Rows, isStretch) // as a party's copy does
 	switch words, isQuoted := cutQuotes(a.Rows[0].Label); {
 	case len(a.Rows) == 1 && isQuoted && looksLikeRange(words) && !isOld(a.Rows[0]):
 		a.Kind, a.Rows[0].Label = terms.KindChoice, words
 		r.noteSingleValue(a)
 	case a.readFlag():
-	case old != nil && !old.isRange() && slices.ContainsFunc(a.Rows, isOld): // such as the words 1-2 and 3-4
+	case old != nil && !old.isRange() && !cutsScale && slices.ContainsFunc(a.Rows, isOld): // such as the words 1-2 and 3-4
 		a.Kind = terms.KindChoice
 	case old != nil && !slices.ContainsFunc(a.Rows, func(row Row) bool { return !isOld(row) }):
 		a.takeStretches(old)
