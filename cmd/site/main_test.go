@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
 	"github.com/parley-sim/parley/cmd/internal/tests/browser"
@@ -79,14 +80,27 @@ func TestSite(t *testing.T) {
 		}
 	})
 	t.Run("Paste", func(t *testing.T) {
-		const nameless = "format: 2\ncapitals: [a, b, c]\nscript:\n  - {at: day 1, propose: aid, by: a}\n"
+		const comment, line, ctrl, shift = "# Talks\n", "scenario: my-talks\n", 2, 8
+		const nameless = comment + "format: 2\ncapitals: [a, b, c]\nscript:\n  - {at: day 1, propose: aid, by: a}\n"
 		p := openText(t, "file://"+file, 1440, 900, false)
 		p.Await(`document.body.classList.contains("ready")`)
 		p.Copy(nameless)
 		p.Press("paste")
 		p.Await(fmt.Sprintf(`parley.workbench.editor.text === %q || document.querySelector("dialog[open]") !== null`, nameless))
 		if got := browser.Eval[string](p, `parley.workbench.editor.text`); got != nameless {
-			t.Errorf("the pasted scenario has not opened:\n%s", got)
+			t.Fatalf("the pasted scenario has not opened:\n%s", got)
+		}
+		p.Copy(line)
+		browser.Eval[int](p, `(parley.workbench.tab("file"), parley.workbench.panes.show("File"), 0)`)
+		p.Await(`((pane) => (pane?.focus(), pane === document.activeElement))(document.querySelector(".cm-content"))`)
+		browser.Eval[int](p, `(window.opens = 0, Object.defineProperty(parley.workbench, "intake", {get: () => void opens++}), 0)`)
+		browser.Do(p, chromedp.KeyEvent(kb.Home, chromedp.KeyModifiers(ctrl)))
+		browser.Do(p, chromedp.KeyEvent(kb.ArrowDown, chromedp.KeyModifiers(shift)))
+		p.Press("paste")
+		p.Await(`parley.workbench.editor.text.includes("my-talks")`)
+		got, opens := browser.Eval[string](p, `parley.workbench.editor.text`), browser.Eval[int](p, `opens`)
+		if got != strings.Replace(nameless, comment, line, 1) || opens > 0 {
+			t.Errorf("a paste into the YAML pane opens %d files, and gives\n%s", opens, got)
 		}
 	})
 	t.Run("Leaders", func(t *testing.T) { testLeaders(t, "file://"+file) })
