@@ -62,7 +62,8 @@ func TestPagesOfTheLibraryTellTheRecord(t *testing.T) {
 
 // TestTheTopOfAPageHidesNothing checks what a reader sees first, where a short telling would be one-sided.
 func TestTheTopOfAPageHidesNothing(t *testing.T) {
-	const talks = `scenario: s
+	const talks = `format: 1
+scenario: s
 capitals: [london, kyiv, moscow]
 terms: {days: {quantity: 1..9}}
 procedures: {talks: {stages: [{members: [kyiv, moscow], rule: unanimous, silence: consent, window: 2d}]}}
