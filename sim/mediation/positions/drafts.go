@@ -212,15 +212,19 @@ func (s *Sheet) howToPropose() []string {
 		"To propose a private draft, write (by the mediator) or (by PARTY) after its name."}
 }
 
-// keepProposed lets a proposed plan stay so if its heading names no proposer. Other values in such a column
-// may be a private idea, so they are a mistake.
+// keepProposed lets a proposed plan stay as it is if its heading names no proposer. Another title or other values in
+// such a column may be a private idea, so the title is ignored, and the values are a mistake.
 func (b *binder) keepProposed() {
 	for _, d := range b.Drafts {
 		old := b.old.Draft(d.ID)
 		if !d.isUnsaid || old == nil || old.Working {
 			continue
 		}
-		d.Working = false
+		if Renamed(old.Title, d.Title) {
+			b.Notes = append(b.Notes, fmt.Sprintf("%s names no proposer, so the proposed plan %s keeps its title. "+
+				"To rename it, write (by the mediator) or (by PARTY) after the new name.", grid.Quoted(d.Title), grid.Quoted(old.Title)))
+		}
+		d.Title, d.Working = old.Title, false
 		b.describe(d)
 		if a := first(b.Articles, func(a *Article) bool { return d.Value(a) != old.Value(b.was[a]) }); a != nil {
 			b.wrong = append(b.wrong, fmt.Sprintf("%s changes %s in a proposed plan, but names no proposer. "+

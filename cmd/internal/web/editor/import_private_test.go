@@ -223,6 +223,21 @@ func TestUnlabelledColumnOfAProposedPlan(t *testing.T) {
 	}
 }
 
+func TestUnlabelledColumnRenamesNoProposedPlan(t *testing.T) {
+	for _, by := range []string{" (by North)", " (by the mediator)"} {
+		proposed := mustImport(t, sheetWithPlan("values", "Plan B"+by), "").Text
+		for _, heading := range []string{"South walk-away", "My idea"} {
+			x := mustImport(t, sheetWithPlan("values", heading), proposed)
+			if x.Text != proposed || !strings.Contains(fmt.Sprint(x.Notes), "“Plan B” keeps its title") {
+				t.Errorf("%s changes %q, with the notes %q", heading, linesOnlyIn(x.Text, proposed), x.Notes)
+			}
+		}
+		if got := mustImport(t, sheetWithPlan("values", "New name"+by), proposed).Text; got != strings.Replace(proposed, "title: Plan B", "title: New name", 1) {
+			t.Errorf("a heading with a proposer changes %q", linesOnlyIn(got, proposed))
+		}
+	}
+}
+
 func TestImportedBoundSurvivesFinerSteps(t *testing.T) {
 	for cell, want := range map[string]string{
 		"max 10": `"> 10"`, "max 15": `"> 15"`, "min 20": `"< 20"`, "refuses more than 10": `"> 10"`, "refuses >= 20": `">= 20"`,
