@@ -69,9 +69,9 @@ comments; only DIR/scenario.yaml has the full scenario. The output lists the
 shared plans.
 
 If the file allows a value that no shared plan has, including a range of
-numbers, or a shared plan refers to a private draft, the command names them
-and creates nothing. Add --share-unlisted to let all capitals read them.
-Built-in scenarios and backups need no flag.
+numbers, or a shared plan has a withheld term or refers to a private draft,
+the command names them and creates nothing. Add --share-unlisted to let all
+capitals read them. Built-in scenarios and backups need no flag.
 
 The --hosts file has one line per capital:
 

@@ -55,7 +55,7 @@ func InitCommand(e *console.Env) *cli.Command {
 			if err != nil {
 				return err
 			}
-			unlisted := unlistedText(agenda.Found(s.Scenario, s.Text))
+			unlisted := withheldText(s.Scenario) + unlistedText(agenda.Found(s.Scenario, s.Text))
 			isBuiltIn := bytes.Equal(s.Text, scenarios.BuiltIn(s.ID))
 			if unlisted != "" && !isBuiltIn && !c.Bool("share-unlisted") {
 				return console.Usagef(unlistedRefusal, s.File, unlisted)
@@ -113,7 +113,26 @@ const unlistedRefusal = `init: every capital could read these parts of %s, which
   - Remove them from the file, or put them in a plan without "working: true".
   - For terms and values: use a copy in "format: 2" without the top-level "terms" key and the parties' positions.
     Then any value can be proposed, and none is listed.
+  - For a withheld term that is no secret: set "withheld: false" on it.
   - Add --share-unlisted to share them on purpose.`
+
+// withheldText names, a line each, the terms of shared plans that a redacted copy would withhold.
+func withheldText(s *model.Scenario) (lines string) {
+	named := map[string]bool{}
+	note := agenda.Rewriter{Term: func(id string) string {
+		named[id] = true
+		return id
+	}}
+	for _, p := range agenda.Listed(s) {
+		note.Draft(p.Draft)
+	}
+	for _, id := range tabled.Withheld(s) {
+		if named[id] {
+			lines += "  the withheld term " + text.Quoted(text.OneLine(s.Charter.Term(id).Name())) + ", which a shared plan has\n"
+		}
+	}
+	return lines
+}
 
 // unlistedText names what a capital's directory would tell beyond the openly shared plans, in a line for each plan and term.
 func unlistedText(s *model.Scenario) (lines string) {
