@@ -67,7 +67,6 @@ func OutgoingOf(version *Run) Outgoing {
 	for _, r := range s.Requirements {
 		texts.Add("Constraint", w.Limit(r.If)+" needs "+w.Limit(r.Then)+".")
 	}
-	texts.AddDomains(&s.Charter, version.record())
 
 	var rows, bracketed, plain []string
 	cells := version.cellsOfOthers(w, moves)

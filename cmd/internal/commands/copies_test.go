@@ -32,7 +32,7 @@ capitals:
   @host: {name: Host, role: mediator}
 terms:
   @monitors: {title: Monitors, choice: {«@spare: Nobody, |@spare: Drones, @more: Kites, »@un: The UN, @joint: A joint centre}}
-  @zone: {title: Zone, unit: km, «quantity: 7..27, step: 10|quantity: 2..97, step: 5|quantity: 0..450|quantity: 6.5..40, step: 0.5»}
+  @zone: {title: Zone, unit: km, wording: {"at most «17|18|19.5»": "Narrow, {value}"}, «quantity: 7..27, step: 10|quantity: 2..97, step: 5|quantity: 0..450|quantity: 6.5..40, step: 0.5»}
   @length: {title: Length, duration: «[9d, 30d]|[30d, 9d, 45d]»}
   @guards: {title: Guards, set: «[@north, @isle]|[@north, @isle, @host]»}
   @water: {title: Water sources, flag: true}

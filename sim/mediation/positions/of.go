@@ -181,10 +181,14 @@ func (sh *Sheet) add(s *model.Scenario, w wording.Words, t *terms.Term, tests []
 			d.Choices[a] = Choice{slices.IndexFunc(choices, func(c feasible.Choice) bool { return c.Has(*v) }), v.Quantity}
 		}
 	}
+	// A version has such wordings only for the numbers that it names, so they say nothing of a whole stretch.
+	wordsVary := isVersion && slices.ContainsFunc(s.Wordings, func(w model.Wording) bool { return w.Test.Term == t.ID && len(w.Test.Values) > 0 })
 	for i, c := range choices {
 		x := terms.Setting{Term: t.ID, Value: c.Low}
 		a.Rows[i].low = c.Low
-		a.Rows[i].Wording = text.OneLine(s.WordingOf(x, "{value}"))
+		if !wordsVary || c.Low.Equal(c.High) {
+			a.Rows[i].Wording = text.OneLine(s.WordingOf(x, "{value}"))
+		}
 		sh.HasWording = sh.HasWording || a.Rows[i].Wording != ""
 		for _, p := range sh.Parties {
 			p.Cells[a] = append(p.Cells[a], cellOf(own[p], x))

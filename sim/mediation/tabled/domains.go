@@ -8,17 +8,6 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 )
 
-// AddDomains lists what a version still tells of the values that its file allows, although nobody has tabled them.
-// The charter and the record are the version's own, so the list cannot miss what the filter has left.
-func (all *Texts) AddDomains(charter *terms.Charter, record []terms.Entry) {
-	moves := terse.Each(record, func(e terms.Entry) terms.Move { return e.Move })
-	for _, x := range charter.Terms {
-		if hasRefused(&x, moves) {
-			all.AddDomain(&x)
-		}
-	}
-}
-
 // AddDomain lists all values that an article allows.
 func (all *Texts) AddDomain(x *terms.Term) {
 	if x.Kind == terms.KindQuantity {
@@ -34,24 +23,11 @@ func (all *Texts) AddDomain(x *terms.Term) {
 	all.Add("Values of "+quoted(x.Name()), strings.Join(values, "; "))
 }
 
-// hasRefused reports whether the range or the capitals that a term allows have refused a move. Only then does a
-// version keep them: the refusal has told them to all, and the version must refuse again.
-func hasRefused(x *terms.Term, moves []terms.Move) bool {
-	if x.Kind != terms.KindQuantity && x.Kind != terms.KindSet {
-		return false
-	}
-	refuses := false
-	check := names(func(term string, v terms.Value) (string, terms.Value) {
-		if term == x.ID && v.Kind == x.Kind && x.Fault(v) != "" {
-			refuses = true
-		}
-		return term, v
+// IsOffScale reports whether the rules refused a move for a number, a duration or a capital that its term does not
+// allow. A version leaves out such a move: it has changed nothing, and its refusal tells what the term allows.
+func (t *Table) IsOffScale(e *terms.Entry) bool {
+	return e.Result.Code == terms.RefusedMalformed && slices.ContainsFunc(ValuesIn(e.Move), func(x terms.Setting) bool {
+		term := t.whole.Charter.Term(x.Term)
+		return term != nil && term.Kind != terms.KindChoice && term.Kind == x.Value.Kind && term.Fault(x.Value) != ""
 	})
-	for _, m := range moves {
-		check.move(terms.Move{Term: m.Term, Value: m.Value, Set: m.Set})
-		if m.Draft != nil {
-			check.move(terms.Move{Set: m.Draft.Terms})
-		}
-	}
-	return refuses
 }

@@ -105,12 +105,25 @@ func TestARangeComesFromItsNumbers(t *testing.T) {
 	}
 }
 
-func TestARangeStillRefusesAMove(t *testing.T) {
-	table, offer := &Table{}, terms.Quantity(8*terms.One)
-	table.Take(terms.Move{Set: []terms.Setting{{Term: "x", Value: offer}}}, true)
-	x := terms.Term{ID: "x", Kind: terms.KindQuantity, Max: 7 * terms.One}
-	if table.cutDomain(&x); x.Fault(offer) == "" {
-		t.Errorf("the range has become %s..%s", x.Min, x.Max)
+func TestAUnitDependsOnTheReadersCellsAlone(t *testing.T) {
+	const file = `capitals: {north: {%s}, south: {%s}}
+terms: {zone: {quantity: 0..50, unit: km}, jets: {flag: true}}
+procedure: {rule: unanimous, window: 5d}
+plans: {mine: {working: true, terms: {zone: 10}}}
+script: [{at: 0h, propose: mine, by: south}]
+`
+	for own, want := range map[string]string{"": "km", `written: {zone: "10 km"}`: "km", `written: {zone: "10"}`: ""} {
+		for _, other := range []string{"", `written: {zone: "20 km"}`} {
+			whole, err := scenarios.Parse("-", fmt.Appendf(nil, file, other, own))
+			if err != nil {
+				t.Fatal(err)
+			}
+			s := whole.For("south")
+			New(whole, "south").Cut(s)
+			if got := s.Charter.Term("zone").Unit; got != want {
+				t.Errorf("South has {%s} and North {%s}: got the unit %q, want %q", own, other, got, want)
+			}
+		}
 	}
 }
 

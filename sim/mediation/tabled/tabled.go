@@ -74,7 +74,6 @@ type Table struct {
 
 	reader    string
 	own       model.Party               // the reader, as the whole scenario has it
-	written   set                       // the articles on which some party has words
 	position  []terms.Setting           // that is assumed of the reader
 	numbers   map[string][]terms.Number // by term: those that the version has
 	durations map[string][]terms.Value  // likewise
@@ -99,14 +98,9 @@ func New(whole *model.Scenario, reader string) *Table {
 			names(t.working.add).draft(p.Draft)
 		}
 	}
-	t.own, t.written, t.durations = partyOf(whole, reader), set{}, map[string][]terms.Value{}
+	t.own, t.durations = partyOf(whole, reader), map[string][]terms.Value{}
 	t.whole, t.private = whole, privateIn(whole, reader, nil)
 	t.lists, t.withheld, t.unnamed, t.neutral = lists{}, set{}, set{}, set{}
-	for _, p := range whole.Parties {
-		for term := range p.Written {
-			t.written.put(name{term: term})
-		}
-	}
 	t.position = slices.DeleteFunc(positionOf(whole, reader), func(x terms.Setting) bool { return t.isKeptOut(x.Term) })
 	if len(t.position) == 0 {
 		t.position = nil

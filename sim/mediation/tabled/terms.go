@@ -100,13 +100,14 @@ func isSpelling(a, b string) bool {
 	return strings.EqualFold(plain(a), plain(b))
 }
 
-// dropUnits takes the unit from a range that is not tabled, if only the cells of others have given it that:
-// it can be any words that follow a number. Call it before the reader's position is shown.
+// dropUnits takes the unit from a range that is not tabled, unless it is the reader's own: an import can take any
+// words after a number for it, from any party's cell. Call it before the reader's position is shown.
 func (t *Table) dropUnits(s *model.Scenario) {
 	s.Charter.Terms = terse.Each(s.Charter.Terms, func(x terms.Term) terms.Term {
-		article := name{term: x.ID}
-		isOfOthers := t.written.has(article) && !t.shown.has(article) && !hasUnit(t.own, &x)
-		if isOfOthers || slices.Contains(t.private.units, x.ID) {
+		isInPosition := slices.ContainsFunc(t.position, func(own terms.Setting) bool { return own.Term == x.ID })
+		isOwn := hasUnit(t.own, &x) || isInPosition && t.own.Written[x.ID] == nil // no cell gave that position
+		isKnown := isOwn || t.shown.has(name{term: x.ID})
+		if !isKnown || slices.Contains(t.private.units, x.ID) {
 			x.Unit = ""
 		}
 		return x
@@ -137,9 +138,6 @@ func (t *Table) cutWords(p model.Party) model.Party {
 // cutDomain lets a set have any capitals, and a quantity any number from 0 to the power of ten above those that
 // the version has. The ends and the step in the file can come from the numbers of others.
 func (t *Table) cutDomain(x *terms.Term) {
-	if hasRefused(x, terse.Each(t.moves, func(m takenMove) terms.Move { return m.Move })) {
-		return
-	}
 	x.Members = nil
 	if x.Kind != terms.KindQuantity {
 		return

@@ -13,6 +13,8 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/web/editor"
 	"github.com/parley-sim/parley/cmd/internal/web/page"
+	"github.com/parley-sim/parley/node/support/terse"
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
@@ -68,7 +70,8 @@ func everyOutput(t *testing.T, s *model.Scenario, reader string) (all map[string
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := version.Report.Moves.Refused, r.Moves.Refused; got != want {
+	offScale := terse.Filter(r.Record, func(e terms.Entry) bool { return strings.Contains(e.Result.Reason, "must be between") })
+	if got, want := version.Report.Moves.Refused, r.Moves.Refused-len(offScale); got != want {
 		t.Errorf("the version refuses %d moves, and the run %d", got, want)
 	}
 	for name, write := range map[string]func(*bytes.Buffer) error{

@@ -179,14 +179,24 @@ script: [{at: 0h, propose: truce, by: south}]
 }
 
 // Only a program can offer a number outside a range, since a file that does is refused.
-func TestARangeThatRefusedAMoveIsListed(t *testing.T) {
+func TestARefusedMoveDisclosesNoScale(t *testing.T) {
 	t.Parallel()
-	s := scenarioOf(t, `capitals: [north, south]
-terms: {buffer: {quantity: 3..37, unit: km}}
+	var copies []map[string]string
+	for _, scale := range []string{"3..37", "5..85, step: 5", "0..900, step: 2.5"} {
+		s := scenarioOf(t, `capitals: [north, south]
+terms: {buffer: {quantity: `+scale+`, unit: km}}
 procedure: {rule: unanimous, window: 5d}
 plans: {truce: {terms: {buffer: 20}}}
 script: [{at: 0h, propose: truce, by: south}, {at: 1d, amend: truce, set: {buffer: 30}, by: south}]
 `)
-	s.Script[1].Move.Set[0].Value.Quantity *= 10
-	wantAll(t, noteOfRun(t, s), "Scale of “buffer”: 3 to 37 km")
+		s.Script[1].Move.Set[0].Value.Quantity *= 101
+		outputs, _ := everyOutput(t, s, "north")
+		wantAll(t, outputs["run"], "20 km && !3030 && !3,030")
+		copies = append(copies, outputs)
+		for way, got := range outputs {
+			if got != copies[0][way] {
+				t.Errorf("%s changes with the scale %s:\n%s", way, scale, got)
+			}
+		}
+	}
 }
