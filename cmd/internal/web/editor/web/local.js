@@ -47,7 +47,7 @@ export class LocalEngine {
         for (const line of lines.filter(Boolean)) {
           const { progress, answer, error } = JSON.parse(line);
           if (error) throw new Error(error);
-          if (answer) return answer;
+          if (answer !== undefined && answer !== null) return answer;
           onProgress?.(progress);
         }
       }
