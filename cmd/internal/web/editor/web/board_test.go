@@ -70,7 +70,7 @@ func TestSheetToBriefing(t *testing.T) {
 	press(p, "Cestra")
 	const briefing = `document.querySelector("iframe")?.contentDocument.body?.innerText`
 	p.Await(briefing + `?.includes("Briefing for Cestra")`)
-	if got := browser.Eval[string](p, briefing); !strings.Contains(got, "Needs “Arbitration”") || strings.Contains(got, "walks away") || strings.Contains(got, "9 km") {
+	if got := browser.Eval[string](p, briefing); !strings.Contains(got, "Needs “Arbitration or Withheld value 1”") || strings.Contains(got, "walks away") || strings.Contains(got, "9 km") {
 		t.Errorf("want Cestra's limits, and none of the others, in\n%s", got)
 	}
 	row, _ := json.Marshal(browser.Eval[string](p, `document.querySelector(".outgoing label:last-child input").value.replace(/^\d+\. /, "")`))
