@@ -72,11 +72,18 @@ func (f *File) Fixed(seed int64) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	script := f.Scenario.Script
 	if f.Has("expect") {
-		f, err = f.editedTo(script, Set("", "expect"))
+		if f, err = f.editedTo(f.Scenario.Script, Set("", "expect")); err != nil {
+			return nil, err
+		}
 	}
-	if err == nil && seed != f.Scenario.Seed {
+	return f.lasting(seed, horizon)
+}
+
+// lasting returns the file with a seed, and with at least a horizon.
+func (f *File) lasting(seed int64, horizon terms.Duration) (_ *File, err error) {
+	script := f.Scenario.Script
+	if seed != f.Scenario.Seed {
 		f, err = f.editedTo(script, Set(strconv.FormatInt(seed, 10), "seed"))
 	}
 	if err == nil && f.Scenario.Horizon < horizon {

@@ -26,6 +26,8 @@ type Answer struct {
 
 	Prospect *Prospect `json:"prospect,omitempty"` // nil if the plan was adopted
 
+	SmallCase *SmallCase `json:"small_case,omitempty"` // [Explain] does not set it: see [Shrink]
+
 	Goal       Goal   `json:"goal"`       // the outcome that the flips lead to
 	Flips      []Flip `json:"flips"`      // changes that lead to the goal; for their order, see listFlips
 	Found      int    `json:"found"`      // number of all flips, including those that are not listed

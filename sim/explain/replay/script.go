@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim"
 )
 
 // Keyed returns a copy of a script whose steps keep their random times, wherever a change puts them.
@@ -36,4 +37,22 @@ func Place(script []model.Step, added *model.Step) int {
 		place--
 	}
 	return place
+}
+
+// AsPlayed returns a script whose faults name the nodes that "leader" stood for in a run. The model can play these,
+// and they hit the same nodes whatever else changes. So a run of it is no proof of what the script itself would do.
+func AsPlayed(script []model.Step, r *sim.Report) []model.Step {
+	played := map[model.Position]*model.Fault{}
+	for _, item := range r.Timeline {
+		if item.Kind == sim.ItemFault && item.Ends == nil && item.Fault.Leader != "" {
+			played[item.Pos] = item.Fault
+		}
+	}
+	script = Keyed(script)
+	for i, step := range script {
+		if fault := played[step.Pos]; fault != nil && isFault(step) && step.Fault.Kind == fault.Kind {
+			script[i].Fault = fault
+		}
+	}
+	return script
 }

@@ -1,0 +1,106 @@
+package why
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/explain/surprise"
+	"github.com/parley-sim/parley/sim/report/wording"
+)
+
+// failure is the first failed part of the first failed expectation of a run. The other parts do not count,
+// or a search could slip to the failure of another plan or node.
+type failure struct {
+	index int // of the expectation
+	facts *sim.FindingFacts
+	part  surprise.Part
+}
+
+// firstFailure returns nil if no expectation has failed.
+func firstFailure(r *sim.Report) *failure {
+	i := slices.IndexFunc(r.Findings, hasFailed)
+	if i < 0 {
+		return nil
+	}
+	e := &r.Scenario.Expect[i]
+	facts := firstPart(r.Findings[i].Facts)
+	return &failure{i, facts, surprise.Deciding(e, facts)[0]}
+}
+
+func hasFailed(f sim.Finding) bool { return !f.Held && !f.Unjudged && f.Facts != nil }
+
+// firstPart returns the facts with only their first part, at each level.
+func firstPart(all *sim.FindingFacts) *sim.FindingFacts {
+	facts := *all
+	if len(facts.Parts) > 0 {
+		first := facts.Parts[0]
+		first.FindingFacts = *firstPart(&first.FindingFacts)
+		facts.Parts = []sim.FoundPart{first}
+	}
+	return &facts
+}
+
+// isIn reports whether another run with the same expectations fails in the same way.
+func (f *failure) isIn(r *sim.Report) bool {
+	found := r.Findings[f.index]
+	return hasFailed(found) && hasSymptom(found.Facts, f.facts)
+}
+
+// hasSymptom reports whether some facts include a result of [firstPart].
+func hasSymptom(all, first *sim.FindingFacts) bool {
+	if len(first.Parts) == 0 {
+		return symptomOf(all) == symptomOf(first)
+	}
+	want := &first.Parts[0]
+	return slices.ContainsFunc(all.Parts, func(p sim.FoundPart) bool {
+		return p.Index == want.Index && p.Node == want.Node && hasSymptom(&p.FindingFacts, &want.FindingFacts)
+	})
+}
+
+// symptom tells apart the ways in which a simple expectation can fail.
+type symptom struct {
+	outcome   terms.Outcome
+	version   int
+	agreement terms.Status
+
+	isTimed, isPrompt bool // a limit on time also fails if there is nothing to measure
+	hasLeader         bool
+	logsConflict      bool
+}
+
+func symptomOf(f *sim.FindingFacts) symptom {
+	s := symptom{hasLeader: f.Leader != "", logsConflict: f.Logs != nil && f.Logs.Conflict > 0}
+	if f.Plan != nil {
+		end := endingOf(f.Plan)
+		s.outcome, s.version, s.agreement = end.Outcome, end.Version, end.Agreement
+	}
+	if f.Slowest != nil {
+		s.isTimed, s.isPrompt = true, f.Slowest.IsPrompt()
+	}
+	return s
+}
+
+// faultsOf returns the faults that can be left out. A repair cannot: without it, a short crash would last for ever.
+func faultsOf(script []model.Step) []model.Step {
+	return slices.DeleteFunc(slices.Clone(script), func(x model.Step) bool { return !breaks(x) })
+}
+
+func breaks(x model.Step) bool { return x.Fault != nil && !x.Fault.Kind.Repairs() }
+
+// HasUnnamedFaults reports whether some of a run's faults may have failed an expectation, and its report cannot say which.
+func HasUnnamedFaults(r *sim.Report) bool {
+	f := firstFailure(r)
+	if f == nil || len(faultsOf(r.Scenario.Script)) < 2 {
+		return false
+	}
+	i := slices.IndexFunc(r.Plans, func(v terms.PlanView) bool { return v.ID == f.part.PlanID() })
+	if i < 0 {
+		return f.part.AboutNodes()
+	}
+	told := wording.WordsFor(r).Book.Plan(&r.Plans[i])
+	mayBeFault := told.Cause == account.Fault || told.Cause == account.MaybeFault || f.part.ReadsOldCopy(r)
+	return mayBeFault && len(told.Culprits) == 0
+}
