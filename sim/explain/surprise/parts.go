@@ -28,7 +28,9 @@ func (p Part) ReadsOldCopy(r *sim.Report) bool {
 	if len(p.Nodes) == 0 || p.Facts == nil || p.Facts.Plan == nil {
 		return false
 	}
-	return !slices.ContainsFunc(r.Plans, func(v terms.PlanView) bool { return reflect.DeepEqual(&v, p.Facts.Plan) })
+	return !slices.ContainsFunc(r.Plans, func(v terms.PlanView) bool {
+		return v.ID == p.Facts.Plan.ID && reflect.DeepEqual(v, *p.Facts.Plan)
+	})
 }
 
 // Deciding returns the parts that have decided an expectation, or else the whole. Each has held if the whole has.
