@@ -3,6 +3,7 @@ package account
 import (
 	"cmp"
 	"context"
+	"errors"
 	"math/bits"
 	"runtime"
 	"slices"
@@ -17,6 +18,12 @@ import (
 
 const mostFaults = 8 // of more, none is singled out: there are too many groups
 
+// mostReplayedMoves limits the groups of faults that real Raft plays for one run, by the sum of the moves in all replays.
+// It allows every group in a run of 11 moves, and 10 replays of 300. It is no time, so that every computer finds the same.
+const mostReplayedMoves = 3000
+
+var errTooCostly = errors.New("too many replays on real Raft")
+
 // faultSet has a bit for each step of [Run.faultSteps].
 type faultSet uint
 
@@ -27,6 +34,7 @@ type replays struct {
 	player    *replay.Player
 	without   map[faultSet]*sim.Report
 	culprits  map[string]culprits // by plan
+	replayed  int                 // see mostReplayedMoves
 }
 
 // replaysByReport lets all outputs of a run share its replays. An entry goes with its report.
@@ -180,6 +188,9 @@ func (r *Run) culpritsOf(ctx context.Context, raft replay.Raft, final *terms.Pla
 	if ctx.Err() == nil {
 		known.culprits[final.ID] = c
 	}
+	if errors.Is(err, errTooCostly) {
+		return c, nil
+	}
 	return c, err
 }
 
@@ -262,6 +273,9 @@ func (s *search) playWithout(ctx context.Context, set faultSet) (*sim.Report, er
 	if set == s.all() {
 		return s.faultless, nil
 	}
+	if isGroup := bits.OnesCount(uint(set)) > 1; isGroup && s.replayed >= mostReplayedMoves {
+		return nil, errTooCostly
+	}
 	variant, leftOut := replay.Lasting(s.run.scenario, s.run.report), s.stepsOf(set)
 	variant.Script = replay.Without(variant.Script, func(x model.Step) bool {
 		return x.Fault != nil && slices.Contains(leftOut, x.Pos)
@@ -269,6 +283,9 @@ func (s *search) playWithout(ctx context.Context, set faultSet) (*sim.Report, er
 	other, err := s.play(ctx, variant)
 	if err != nil {
 		return nil, err
+	}
+	if other.On == string(sim.Virtual) {
+		s.replayed += len(other.Record)
 	}
 	if err := s.level(ctx, other); err != nil {
 		return nil, err
