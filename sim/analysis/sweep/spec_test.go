@@ -179,7 +179,7 @@ func TestVaryErrors(t *testing.T) {
 		"crashes=-1/d":                       "invalid rate",
 		"crashes=100/h":                      "at most 1000 are allowed",
 		"crashes=0.1/d for 2d..1h":           "put the smaller value first",
-		"crashes=0.1/d for 0h..1h":           "at least one minute",
+		"crashes=0.1/d for 0h..1h":           "at least one second",
 		"crashes=0.1/d for ever":             "invalid duration",
 		"crashs=0.1/d":                       `did you mean "crashes"?`,
 		"cuts=" + strings.Repeat("9", 99):    "invalid rate",

@@ -55,8 +55,9 @@ range.
 
 Faults need nodes, so leave out --direct to vary them. A rate of 0.5/d means
 one fault every two days on average. Without "for", each fault is repaired
-after 1h to 1d, unlike a fault in a script. Random crashes and cuts skip any
-node or link that already has a fault in the script.
+after 1h to 1d, unlike a fault in a script. For short faults, use seconds, as
+in crashes=2/min for 1s..5s. Random crashes and cuts skip any node or link
+that already has a fault in the script.
 
 Varying rule or veto skips the file's expectations. If a capital loses its
 veto that way, its scripted veto counts as an objection. If you vary the
