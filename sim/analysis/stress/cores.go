@@ -13,8 +13,12 @@ import (
 type cores chan struct{}
 
 // start waits until there are fewer such jobs than processors, and then does one in the background.
-// The jobs of [cores.each] do not count, so they can call it.
+// The jobs of [cores.each] do not count, so they can call it. With one processor, it does the job at once.
 func (c cores) start(job func()) {
+	if cap(c) == 1 {
+		job()
+		return
+	}
 	c <- struct{}{}
 	go func() {
 		defer func() { <-c }()

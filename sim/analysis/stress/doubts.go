@@ -65,6 +65,9 @@ func (s *search) findDoubt() error {
 	if len(faults) == 0 {
 		return nil
 	}
+	if few := 2; s.budget.isTight() && len(faults) > few && s.modelled(faults[0]) == nil {
+		faults, s.unfinished = faults[:few], true
+	}
 	var known []string
 	if d := doubtIn(s.base, nil); d != nil {
 		known = d.Plans
@@ -86,7 +89,7 @@ func (s *search) findDoubt() error {
 }
 
 // keepingFromVotes returns the faults that leave a capital of the target no chance in a vote that it does not answer.
-// A crash must cover the end of the vote, for which a minute is enough. A partition must cover the whole vote.
+// A crash must cover the end of the vote, for which a brief one is enough. A partition must cover the whole vote.
 func (s *search) keepingFromVotes() (all []faultfile.Fault) {
 	if s.kind != Crash && s.kind != Partition {
 		return nil
@@ -97,13 +100,14 @@ func (s *search) keepingFromVotes() (all []faultfile.Fault) {
 			all = append(all, f.Lasting(length))
 		}
 	}
+	brief := briefest(s.Survives)
 	for _, v := range s.unansweredVotes() {
 		if s.kind == Partition {
-			add(v.from, v.until-v.from+terms.Minute)
+			add(v.from, v.until-v.from+brief)
 			continue
 		}
-		add(v.until-terms.Minute, terms.Minute)
-		add(v.until, terms.Minute) // for a vote that a move closes
+		add(v.until-brief, brief)
+		add(v.until, brief) // for a vote that a move closes
 	}
 	return all
 }
@@ -152,7 +156,7 @@ func (s *search) unansweredVotes() (all []voteTime) {
 // it is about faults of at most that length. It returns "" if there are no [Result.Doubts].
 func (r *Result) Uncertainty() string {
 	if len(r.Doubts) == 0 {
-		return ""
+		return r.unfinished()
 	}
 	plans, capitals := r.doubted()
 	for i, id := range plans {
@@ -169,6 +173,9 @@ func (r *Result) Uncertainty() string {
 }
 
 func (r *Result) writeDoubts(page *text.Page) {
+	if len(r.Doubts) == 0 {
+		return
+	}
 	page.Gap()
 	page.Para(text.Plain, "", "", r.Uncertainty())
 }

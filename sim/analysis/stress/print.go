@@ -114,7 +114,7 @@ func (r *Result) faultOf(equal []*Finding) string {
 	case Draw:
 		return fmt.Sprintf("if %s wins the election on %s", r.anyOf(equal, Draw), w.When(f.From))
 	case Election:
-		return fmt.Sprintf("if %s loses leadership on %s (a one-minute fault is enough), and %s wins the election",
+		return fmt.Sprintf("if %s loses leadership on %s ("+f.briefFault()+" is enough), and %s wins the election",
 			w.Name(f.Leader), w.When(f.From), r.anyOf(equal, Election))
 	}
 	subjects := r.subjects(equal)
@@ -141,6 +141,14 @@ func (r *Result) changes(equal ...*Finding) string {
 		parts = append(parts, r.words().Plan(c.ID)+" "+r.became(equal, c))
 	}
 	return strings.Join(parts, "; ")
+}
+
+// briefFault names the fault that causes the election of a finding.
+func (f *Finding) briefFault() string {
+	if f.For == oneSecond {
+		return "a one-second fault"
+	}
+	return "a one-minute fault"
 }
 
 // length says how long a fault must last.

@@ -33,7 +33,7 @@ func (r *Result) Failure() string {
 
 // hasSurvived reports whether [Options.Survives] is set, and the finished search has found no such fault.
 func (r *Result) hasSurvived() bool {
-	return r.survives != 0 && r.fatal == nil && !r.NotTried.Interrupted
+	return r.survives != 0 && r.fatal == nil && !r.NotTried.Interrupted && r.NotTried.Unfinished == nil
 }
 
 // writeTried says which kinds of fault a file has survived, if it has.
@@ -75,7 +75,7 @@ func (t *tester) judge(r *Result, work *share) error {
 		return nil
 	}
 	written := &tester{Options: t.Options, ctx: t.ctx, file: t.fixed, base: r.base, limit: t.limit, cores: t.cores,
-		longest: t.Survives}
+		budget: t.budget, longest: t.Survives}
 	err := written.prepareReplays()
 	if err != nil {
 		return err
@@ -158,8 +158,9 @@ func hasAll(changes, wanted []Change) bool {
 
 // everyMinute returns the further lengths that are tried where a fault draws the policies' delays anew:
 // then one length says nothing about the next. After the first day, they are an hour apart.
+// If all are shorter than a minute, they are a second apart.
 func everyMinute(longest terms.Duration) (all []terms.Duration) {
-	for length, step := terms.Minute, terms.Minute; length < longest; length += step {
+	for length, step := briefest(longest), briefest(longest); length < longest; length += step {
 		if all = append(all, length); length == terms.Day {
 			step = terms.Hour
 		}

@@ -92,10 +92,13 @@ func (t *tester) targets() (all []*search, leftOut []string) {
 }
 
 // byUrgency returns the targets in the order in which they are searched, so that an interrupted search
-// has the likely findings. The quorum has the most starts, so it begins first.
+// has the likely findings. The quorum has the most starts, so it begins first, unless the budget may end before the crashes.
 func (t *tester) byUrgency(targets []*search) []*search {
 	order := t.byImportance()
 	return slices.SortedStableFunc(slices.Values(targets), func(a, b *search) int {
+		if t.budget.isTight() && a.kind != b.kind {
+			return slices.Index(kinds, a.kind) - slices.Index(kinds, b.kind)
+		}
 		return slices.Index(order, a.capital) - slices.Index(order, b.capital)
 	})
 }
@@ -174,8 +177,9 @@ func (t *tester) voters() (ids []string) {
 // fault returns the target's longest fault from a start: until after the run has ended, unless the search
 // stops sooner. It returns false for the leader's link to itself.
 func (s *search) fault(start terms.Duration) (f faultfile.Fault, possible bool) {
-	rest := (reachOf(s.file.Scenario, s.base) - start) / terms.Minute * terms.Minute
-	f = faultfile.Fault{Kind: model.FaultKind(s.kind), Capitals: []string{s.capital}, At: start, For: rest + terms.Minute}
+	unit := briefest(s.longest)
+	rest := (reachOf(s.file.Scenario, s.base) - start) / unit * unit
+	f = faultfile.Fault{Kind: model.FaultKind(s.kind), Capitals: []string{s.capital}, At: start, For: rest + unit}
 	possible = true
 	switch s.kind {
 	case Cut:
@@ -253,8 +257,8 @@ func isNews(e terms.Event) bool {
 func (s *search) withLastMinutes(moments []terms.Duration, chosen func(*model.Fault) bool) []terms.Duration {
 	all := slices.Clone(moments)
 	for _, at := range s.moments(s.base, func(it *sim.Item) bool { return it.Kind == sim.ItemFault && chosen(it.Fault) }) {
-		if at >= terms.Minute {
-			all = append(all, at-terms.Minute)
+		if sooner := at - briefest(s.longest); sooner >= 0 {
+			all = append(all, sooner)
 		}
 	}
 	slices.Sort(all)
