@@ -1,6 +1,7 @@
 package sim_test
 
 import (
+	"bytes"
 	"cmp"
 	"os"
 	"os/exec"
@@ -13,6 +14,7 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/simtest/grown"
 )
 
@@ -20,6 +22,12 @@ import (
 type command struct {
 	args     string // the file of the scenario follows them, if there is one
 	scenario []byte
+}
+
+// hasAnswered reports whether a command with an exit status has done its work. The expectations of a stream may fail.
+func (c command) hasAnswered(status sim.Status) bool {
+	mayFail := strings.Contains(c.args, "--survives") || bytes.Contains(c.scenario, []byte("{logs: equal}"))
+	return status == sim.StatusHeld || mayFail && (status == sim.StatusFailed || status == sim.StatusUnknown)
 }
 
 // cost is what a command has used, together with the processes that it started.
@@ -43,7 +51,7 @@ func (c command) run(b *testing.B, program string) cost {
 	cmd.Dir = dir
 	began := time.Now()
 	out, err := cmd.CombinedOutput()
-	if doesNotSurvive := strings.Contains(c.args, "--survives") && cmd.ProcessState.ExitCode() == 1; err != nil && !doesNotSurvive {
+	if !c.hasAnswered(sim.Status(cmd.ProcessState.ExitCode())) {
 		b.Fatalf("%s: %v\n%.2000s", cmd, err, out)
 	}
 	used := cost{seconds: (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds()}
@@ -90,6 +98,7 @@ func BenchmarkCommands(b *testing.B) {
 	b.Run("stress/eight", func(b *testing.B) { benchmarkEight(b, program) })
 	b.Run("stress/lopsided", func(b *testing.B) { benchmarkLopsided(b, program) })
 	b.Run("stress-survives/library", func(b *testing.B) { benchmarkSurvives(b, program) })
+	b.Run("streams/stress:run", func(b *testing.B) { benchmarkStressOfStream(b, program) })
 	for _, c := range []struct {
 		name         string
 		large, small command
@@ -104,6 +113,11 @@ func BenchmarkCommands(b *testing.B) {
 		{name: "analyze/points=15", large: command{"analyze", grown.Assembly{Articles: 10, Values: 4, Parties: 15, Yes: 15, WalkAway: 100}.Scenario()}},
 		{name: "analyze/majority=27", large: command{"analyze --samples 100", grown.Assembly{Articles: 12, Parties: 27, Yes: 14}.Scenario()}},
 		{name: "run/one-month-truce", large: command{"run", month}},
+		{name: "streams/why-pass-50", large: command{"why", grown.Passing().Scenario()}},
+		{name: "streams/why-overlap-100", large: command{"why", grown.ThreeOfForty().Scenario()}},
+		{name: "streams/run-wiped-12", large: command{"run", grown.Wiped().Scenario()}},
+		{name: "streams/run-blame-8", large: command{"run", grown.EachEnough().Scenario()}},
+		{name: "streams/run-march-truce", large: command{args: "run march-truce"}},
 		{name: "start", large: command{args: "version"}},
 		{name: "analyze/weighted=27", large: command{"analyze", grown.Scenario(grown.Weighted, 27)}},
 		{name: "stress/eu-council-vote", large: command{"stress", council}},
@@ -149,6 +163,20 @@ func BenchmarkCommands(b *testing.B) {
 			}
 		})
 	}
+}
+
+// benchmarkStressOfStream reports how many times the processor time of run stress takes. It leaves out
+// the baseline, in which stress may take very long.
+func benchmarkStressOfStream(b *testing.B, program string) {
+	var stress, run cost
+	for b.Loop() {
+		stress.add(command{"stress", grown.Passing().Scenario()}.run(b, program))
+		run.add(command{"run", grown.Passing().Scenario()}.run(b, program))
+	}
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(stress.seconds/float64(b.N), "cpu-s")
+	b.ReportMetric(stress.memory/float64(b.N), "MB")
+	b.ReportMetric(stress.seconds/run.seconds, "x-time")
 }
 
 // benchmarkLopsided reports how many cores stress keeps busy if one target has nearly all runs, and its
