@@ -126,7 +126,7 @@ func (x *wordReader) figuresOf(row []*position, old *Article, scaled bool) *rang
 		if isBlank(p.word) || p.column.Role == RoleBridge {
 			continue
 		}
-		if !add(p.column, p.label) || old == nil && !p.isLimit() && !p.asksFor(r.of[p.column]) {
+		if !add(p.column, p.label) || old == nil && x.keepsWords(p, r.of[p.column]) {
 			return nil
 		}
 	}
@@ -150,6 +150,13 @@ func (x *wordReader) figuresOf(row []*position, old *Article, scaled bool) *rang
 		r.unit = cmp.Or(old.Unit, r.unit)
 	}
 	return r
+}
+
+// keepsWords reports whether a position is a bound that its plan must quote, which no range can. In a proposal,
+// the private mark "(red line)" must not decide that, because all parties read the result.
+func (x *wordReader) keepsWords(p *position, f figure) bool {
+	isProposedBound := f.bounds != nil && f.bounds[0].word == "" && x.isTabled(p.holder)
+	return isProposedBound || !p.isLimit() && !p.asksFor(f)
 }
 
 // span gives the article a range that reaches beyond all numbers of the row, so that each bound tells some apart.

@@ -121,6 +121,8 @@ func (x *wordReader) readNeed(a *Article, p *position) {
 	case p.need == 0:
 	case party == nil:
 		x.quote(a, nil, p.row, p.column, "it is not in a party’s column, so its red line is not read.")
+	case x.refuseBeyond(a, party, p):
+		x.noteCell(p.row, p.column.at, "its row stays a list, so %s refuses only the listed numbers beyond this bound. %s", party.Name, boundApart)
 	case whyNoNeed(a, p.label) != "":
 		x.quote(a, party, p.row, p.column, whyNoNeed(a, p.label))
 	default:
@@ -129,6 +131,49 @@ func (x *wordReader) readNeed(a *Article, p *position) {
 			x.noteCell(p.row, p.column.at, "it was read as a need for just this value. %s", bothSpellings(p.label))
 		}
 	}
+}
+
+const boundApart = "For a range, write one number in each plan, and the bound in a column of red lines."
+
+// refuseBeyond makes a party refuse the values that its own bound rules out, if all the others are plain numbers
+// in its unit. It reports whether there are any.
+func (x *wordReader) refuseBeyond(a *Article, party *Party, p *position) (found bool) {
+	all, own := figuresIn(a, x.habit), a.rowNamed(p.label)
+	if all == nil || own < 0 || all[own].bounds == nil || all[own].bounds[0].word != "" {
+		return false
+	}
+	for i, f := range all {
+		if f.doubt != nil || i != own && f.bounds != nil {
+			return false
+		}
+	}
+	for i, f := range all {
+		if i != own && excludes(all[own].bounds, f.n) {
+			party.Cells[a][i].Refuses, found = p.need, true
+		}
+	}
+	return found
+}
+
+// figuresIn returns the values of a list as figures, or nil unless all are figures in one unit.
+func figuresIn(a *Article, h habit) (all []figure) {
+	unit := ""
+	for _, row := range a.Rows {
+		f, ok := (&figures{habit: h}).read(row.Label)
+		isMixed := all != nil && hasScale(unit) != hasScale(f.unit)
+		if !ok || isMixed || !areOneUnit(unit, f.unit) {
+			return nil
+		}
+		all, unit = append(all, f), cmp.Or(unit, f.unit)
+	}
+	return all
+}
+
+// hasQuotedBound reports whether a row is a list only because a value is a bound.
+func hasQuotedBound(a *Article, unit string) bool {
+	all := figuresIn(a, bothThousands)
+	hasOtherUnit := slices.ContainsFunc(all, func(f figure) bool { return !areOneUnit(unit, f.unit) })
+	return !hasOtherUnit && slices.ContainsFunc(all, func(f figure) bool { return f.bounds != nil })
 }
 
 // readLimits reads a party's columns of limits.
@@ -195,6 +240,8 @@ func whyNoNeed(a *Article, value string) string {
 	switch f, isFigure := (&figures{habit: bothThousands}).read(value); {
 	case isFigure && isDoubtful(f.bounds) && own == 0:
 		return twoSides(f.written)
+	case isFigure && f.bounds != nil && hasQuotedBound(a, f.unit):
+		return "its limit is not read, because a position in its row is a bound that is kept as words. " + boundApart
 	case isFigure && f.bounds != nil:
 		return "its limit is not read, because the values of its row are not all numbers in one unit. " +
 			"Use a single unit, or repeat a value exactly."
