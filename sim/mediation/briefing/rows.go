@@ -74,7 +74,7 @@ func (x *leftOut) check(version []terms.Term) error {
 	for _, row := range x.rows {
 		if slices.Contains(names, rowName(row)) {
 			return fmt.Errorf("%s cannot be left out, because a move, a condition or a role sheet refers to it; "+
-				"remove that reference first", text.Quoted(rowName(row)))
+				"remove that reference, or disclose the term: don't leave it out, and set “withheld: false” on it", text.Quoted(rowName(row)))
 		}
 	}
 	return nil

@@ -13,11 +13,6 @@ import (
 	"github.com/parley-sim/parley/sim/report"
 )
 
-// ScriptOnly returns the scenario that is played for a party's version: it has no policies and no working texts.
-func ScriptOnly(whole *model.Scenario) *model.Scenario {
-	return withParties(withoutWorkingTexts(whole), func(p *model.Party) { p.Policy = nil })
-}
-
 // playFor returns the talks as a party may know them. The policies are gone before the scenario is
 // played, so that not even an outcome or a date can depend on them. With o.Simulated, a second
 // version follows, in which they answer the tabled papers, but do not bargain.
@@ -48,7 +43,10 @@ func talksFor(whole *model.Scenario, o Options, versions []*report.Run) *Talks {
 
 // playUnredacted returns the run that a party's version tells, and the scenario that was played for it.
 func playUnredacted(ctx context.Context, whole *model.Scenario, o Options) (*report.Run, *model.Scenario, error) {
-	played := ScriptOnly(whole)
+	played, err := ScriptOnly(ctx, whole)
+	if err != nil {
+		return nil, nil, err
+	}
 	if o.Simulated {
 		played = withParties(withoutWorkingTexts(whole), func(p *model.Party) {
 			if p.Policy != nil && len(p.Policy.Program) > 0 {
@@ -59,7 +57,6 @@ func playUnredacted(ctx context.Context, whole *model.Scenario, o Options) (*rep
 		})
 	}
 	run := &report.Run{Scenario: whole, Report: &sim.Report{}}
-	var err error
 	if !o.RoleSheet {
 		run.Report, err = PlayScriptFirst(ctx, played)
 	}

@@ -25,7 +25,11 @@ type partyCopy struct {
 // it plays the scenario again without its policies, so that no outcome or date depends on them.
 func copyFor(e *console.Env, c *cli.Context, run report.Run) (partyCopy, error) {
 	if !c.Bool("simulated") {
-		job := worker.Job{Scenario: briefing.ScriptOnly(run.Scenario), Seed: &run.Seed, On: sim.Virtual}
+		script, err := briefing.ScriptOnly(c.Context, run.Scenario)
+		if err != nil {
+			return partyCopy{}, err
+		}
+		job := worker.Job{Scenario: script, Seed: &run.Seed, On: sim.Virtual}
 		if run.On == string(sim.Direct) {
 			job.On = sim.Direct
 		}
@@ -44,7 +48,7 @@ func copyFor(e *console.Env, c *cli.Context, run report.Run) (partyCopy, error) 
 	list := report.OutgoingOf(version)
 	hasPolicy := func(p model.Party) bool { return p.Policy != nil }
 	if !c.Bool("simulated") && slices.ContainsFunc(run.Scenario.Parties, hasPolicy) {
-		list.Notes = append(list.Notes, "The copy counts only the scripted moves, so its outcomes can differ from yours. "+
+		list.Notes = append(list.Notes, "The copy counts only the scripted moves that depend on no computed vote, so its outcomes can differ from yours. "+
 			"--simulated adds the computed votes and offers, which can reveal limits.")
 	}
 	e.PrintOutgoing(list)
