@@ -122,7 +122,7 @@ func (x *wordReader) readNeed(a *Article, p *position) {
 	case party == nil:
 		x.quote(a, nil, p.row, p.column, "it is not in a party’s column, so its red line is not read.")
 	case x.refuseBeyond(a, party, p):
-		x.noteCell(p.row, p.column.at, "its row stays a list, so %s refuses only the listed numbers beyond this bound. %s", party.Name, boundApart)
+		x.noteCell(p.row, p.column.at, "its row stays a list, so %s refuses only the listed values beyond this bound. %s", party.Name, boundApart)
 	case whyNoNeed(a, p.label) != "":
 		x.quote(a, party, p.row, p.column, whyNoNeed(a, p.label))
 	default:
@@ -135,15 +135,16 @@ func (x *wordReader) readNeed(a *Article, p *position) {
 
 const boundApart = "For a range, write one number in each plan, and the bound in a column of red lines."
 
-// refuseBeyond makes a party refuse the values that its own bound rules out, if all the others are plain numbers
-// in its unit. It reports whether there are any.
+// refuseBeyond makes a party refuse the values that its own bound rules out, if each of the others is a number
+// in its unit, or a bound that lies wholly beyond. It reports whether there are any.
 func (x *wordReader) refuseBeyond(a *Article, party *Party, p *position) (found bool) {
 	all, own := figuresIn(a, x.habit), a.rowNamed(p.label)
 	if all == nil || own < 0 || all[own].bounds == nil || all[own].bounds[0].word != "" {
 		return false
 	}
 	for i, f := range all {
-		if f.doubt != nil || i != own && f.bounds != nil {
+		isBeyond := len(f.bounds) == 1 && excludes(all[own].bounds, f.n) && excludes(f.bounds, all[own].n)
+		if f.doubt != nil || i != own && f.bounds != nil && !isBeyond {
 			return false
 		}
 	}
