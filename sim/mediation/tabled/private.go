@@ -109,6 +109,30 @@ func privateIn(s *model.Scenario, reader string, moves []takenMove) *private {
 	return p
 }
 
+// WithheldWords returns the titles, values and units of some plans that a redacted copy would withhold.
+// It has nothing of the articles that [Withheld] returns.
+func WithheldWords(s *model.Scenario, plans []model.Plan) (words []string) {
+	var moves []takenMove
+	for _, plan := range plans {
+		moves = append(moves, takenMove{Move: terms.Move{Verb: terms.VerbPropose, Plan: plan.ID, Draft: &plan.Draft}})
+	}
+	p := privateIn(s, "", moves)
+	for _, id := range p.plans {
+		words = append(words, s.Plan(id).Draft.Title)
+	}
+	for _, x := range s.Charter.Terms {
+		for _, v := range p.values[x.ID] {
+			if p.named.has(nameOf(x.ID, v)) {
+				words = append(words, labelOf(&x, v))
+			}
+		}
+		if slices.Contains(p.units, x.ID) && remarks.MentionsLimit(x.Unit) {
+			words = append(words, x.Unit)
+		}
+	}
+	return words
+}
+
 // addTitle keeps back the title of a proposal, if it mentions a limit.
 func (p *private) addTitle(m terms.Move) {
 	if m.Draft == nil || !remarks.MentionsLimit(m.Draft.Title) || slices.Contains(p.plans, m.Plan) {

@@ -80,7 +80,7 @@ func InitCommand(e *console.Env) *cli.Command {
 			return e.Print("Created %s with directories for %s\n\n%s\n%s\n"+
 				"%sKeep the directories private: they contain secret keys.\nKeep %s: you need it to issue new certificates.\n",
 				folder, text.Count(len(made.Configs), "capital"), directoryTable(made, folder), next,
-				sharedText(made, plans, unlisted), filepath.Join(folder, "ca"))
+				sharedText(made, withTitles(s.Scenario, plans), unlisted), filepath.Join(folder, "ca"))
 		},
 	}
 }
@@ -91,6 +91,17 @@ func directoryTable(made *host.Conference, folder string) string {
 		rows = append(rows, []string{x.Capital, x.Raft.Address(), "https://" + x.API.Address(), filepath.Join(folder, filepath.Base(x.Folder()))})
 	}
 	return console.Table(rows)
+}
+
+// withTitles adds to the id of each plan its title, which the capitals can read too.
+func withTitles(s *model.Scenario, plans []string) (names []string) {
+	for _, id := range plans {
+		if p := s.Plan(id); p != nil && p.Draft.Title != "" {
+			id += " " + text.Quoted(text.OneLine(p.Draft.Title))
+		}
+		names = append(names, id)
+	}
+	return names
 }
 
 // sharedText says what the folders of the capitals tell of the file.
@@ -113,10 +124,10 @@ const unlistedRefusal = `init: every capital could read these parts of %s, which
   - Remove them from the file, or put them in a plan without "working: true".
   - For terms and values: use a copy in "format: 2" without the top-level "terms" key and the parties' positions.
     Then any value can be proposed, and none is listed.
-  - For a withheld term that is no secret: set "withheld: false" on it.
+  - For a withheld term or value that is no secret: set "withheld: false" on the term. For a plan's title: change it.
   - Add --share-unlisted to share them on purpose.`
 
-// withheldText names, a line each, the terms of shared plans that a redacted copy would withhold.
+// withheldText names, a line each, the terms, values and titles of shared plans that a redacted copy would withhold.
 func withheldText(s *model.Scenario) (lines string) {
 	named := map[string]bool{}
 	note := agenda.Rewriter{Term: func(id string) string {
@@ -130,6 +141,9 @@ func withheldText(s *model.Scenario) (lines string) {
 		if named[id] {
 			lines += "  the withheld term " + text.Quoted(text.OneLine(s.Charter.Term(id).Name())) + ", which a shared plan has\n"
 		}
+	}
+	for _, words := range tabled.WithheldWords(s, agenda.Listed(s)) {
+		lines += "  " + text.Quoted(text.OneLine(words)) + " in a shared plan, which may mention a limit\n"
 	}
 	return lines
 }
