@@ -71,9 +71,9 @@ func (c *SmallCase) Write(w io.Writer, o report.Options) error {
 	p.Para(prose.Plain, "  got:  ", "        ", c.Got)
 	p.Blank()
 	if len(c.Faults) < c.Of {
-		p.Line(fmt.Sprintf("This also happens with only %d of the %d faults:", len(c.Faults), c.Of))
+		p.Line(fmt.Sprintf("It still fails with only %d of the %d faults:", len(c.Faults), c.Of))
 	} else {
-		p.Line("This happens with the file's " + prose.Count(c.Of, "fault") + ":")
+		p.Line("It fails with the file's " + prose.Count(c.Of, "fault") + ":")
 	}
 	var rows [][]string
 	for _, f := range c.Faults {
