@@ -39,6 +39,7 @@ var outputs = []output{
 	{"run --trace", "a.json", "trace.txt", "a.json", "--on direct", copiesOthers},
 	{"run --junit", "a.json --direct", "run.xml", "a.json", "absent.yaml", copiesOthers},
 	{"run --keep", "bot.yaml --direct --allow-programs", "kept.yaml", "bot.yaml", "a.yaml", copiesAll},
+	{"why --keep", "fails.yaml --max-changes 1", "small.yaml", "fails.yaml", "--plan absent", copiesAll},
 	{"view --html", "a.json --no-open", "view.html", "a.json", "--for nobody", copiesOthers},
 	{"analyze --html", "a.json", "analyze.html", "a.json", "--plan absent", copiesOthers},
 	{"sweep --html", "merge runs.jsonl", "sweep.html", "runs.jsonl", "--out talks.csv", copiesOthers},
@@ -100,6 +101,7 @@ func TestEachOutputFlagIsInTheTable(t *testing.T) {
 func TestNoOutputFlagLosesAFile(t *testing.T) {
 	newUser(t)
 	writeInputs(t)
+	write(t, "fails.yaml", "format: 2\ncapitals: [a, b, c]\nscript: [{at: 0h, propose: aid, by: a}, {at: 1h, crash: leader}]\nexpect: [{elections: 1}]\n")
 	startCluster(t)
 	check(t, os.Symlink("first.backup", "latest"))
 	parley(t, 0, "backup -o latest --data cl")
