@@ -426,7 +426,7 @@ func TestShuffledCells(t *testing.T) {
 			} else if err == nil && into != "" && x.Text != into && strings.Contains(x.Text, "2.5") { // without that number, the zone needs no finer step
 				if y, err := importCells(t, rows, x.Text); err != nil {
 					t.Errorf("seed %d: the second time: %v\n%q", seed, err, rows)
-				} else if y.Text != x.Text && !strings.Contains(fmt.Sprint(y.Notes), "too many to list") { // a party's own bound can make the step finer
+				} else if y.Text != x.Text {
 					t.Errorf("seed %d: the second time, it changes %q to %q\n%q", seed, linesOnlyIn(x.Text, y.Text), linesOnlyIn(y.Text, x.Text), rows)
 				}
 			}
