@@ -243,5 +243,5 @@ func (b *binder) refine(a, old *Article) {
 		}
 		a.Rows[i-1].To = a.Rows[i].From - old.Step
 	}
-	a.Step = old.Step
+	a.sheetStep, a.Step = a.Step, old.Step
 }

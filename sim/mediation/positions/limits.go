@@ -154,12 +154,19 @@ func needOf(cells []Cell) (limit Limit) {
 // mostListed limits the numbers that a test lists.
 const mostListed = 500
 
-// listed returns a stretch or, if it has too many numbers to list, only its ends.
-func (a *Article) listed(row Row) []Row {
-	if (row.To-row.From)/a.Step > mostListed {
+// listed returns a stretch. If it has too many numbers to list, it returns those in the sheet's own step, or only its ends.
+func (a *Article) listed(row Row) (numbers []Row) {
+	length := row.To - row.From
+	switch {
+	case length/a.Step <= mostListed:
+		return []Row{row}
+	case a.sheetStep == 0 || length/a.sheetStep > mostListed:
 		return []Row{{From: row.From, To: row.From}, {From: row.To, To: row.To}}
 	}
-	return []Row{row}
+	for n := row.From; n <= row.To; n += a.sheetStep {
+		numbers = append(numbers, Row{From: n, To: n})
+	}
+	return numbers
 }
 
 // needs writes the values of which a party needs one.

@@ -75,6 +75,7 @@ type Article struct {
 	terms.Term // with Title, Kind and, for a range, Min, Max, Step and Unit
 	Rows       []Row
 	stepless   bool            // the scenario has no step, so Step is the finest that its numbers need
+	sheetStep  terms.Number    // the step as the sheet has it, if the scenario has given it a finer one
 	labels     map[string]bool // see hasLabel
 	number     string          // from a column such as "No."
 	edges      []edge          // the bounds that the scenario names: see takeStep
