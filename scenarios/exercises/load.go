@@ -54,6 +54,12 @@ func All() ([]*Lesson, error) {
 	return all, nil
 }
 
+// IsBuiltIn reports whether an exercise with an id comes with Parley. Unlike [All], it loads none.
+func IsBuiltIn(id string) bool {
+	_, err := fs.Stat(content, id+"/"+File)
+	return err == nil && id != "template"
+}
+
 // Template returns the folder of a small exercise, from which a teacher can begin.
 func Template() fs.FS {
 	folder, _ := fs.Sub(content, "template") // never fails for a valid name
@@ -63,7 +69,7 @@ func Template() fs.FS {
 // Load reads a teacher's own exercise from its folder. The folder's name becomes its id.
 func Load(name string, folder fs.FS) (*Lesson, error) {
 	l := &Lesson{ID: strings.Trim(notInID().ReplaceAllString(name, "-"), "-"), source: folder}
-	if _, err := fs.Stat(content, l.ID+"/"+File); l.ID == "" || len(l.ID) > 100 || err == nil && l.ID != "template" {
+	if l.ID == "" || len(l.ID) > 100 || IsBuiltIn(l.ID) {
 		return nil, fmt.Errorf("invalid exercise name %.40q: use a short directory name that is not taken by a built-in exercise", name)
 	}
 	if err := l.load(); err != nil {

@@ -30,7 +30,8 @@ func exerciseOf(file string) *exercises.Lesson {
 		}
 	}
 	name := filepath.Base(parent)
-	if l, err := lesson.Find(name); err == nil && l.ID == name { // the source of a built-in exercise
+	if exercises.IsBuiltIn(name) { // the file is in its source
+		l, _ := lesson.Find(name) // nil with an error
 		return l
 	}
 	if l, err := exercises.Load(name, os.DirFS(parent)); err == nil {
