@@ -14,8 +14,6 @@ import (
 )
 
 const (
-	streamPlans = 10 // from this many plans, a search has a budget
-
 	leastWork     = 2_000_000 // of a budget, in the unit of workOf
 	runsOfCapital = 8         // a budget has at least this many runs for each capital
 	fewRuns       = 250       // see isTight
