@@ -165,7 +165,29 @@ func checkTabled(t *testing.T, p *paper, run *sim.Report) {
 	}
 }
 
-// TestVersionKeepsSecrets changes all that is assumed of the others, and adds a value and a working
+// bargainAsIn lets the same capitals bargain in s as in other. That decides which scripted votes a version keeps.
+func bargainAsIn(s, other *model.Scenario) {
+	for _, p := range s.Parties {
+		if p.Policy != nil {
+			p.Policy.Bargains = false
+		}
+	}
+	for _, p := range other.Parties {
+		if p.Policy == nil || !p.Policy.Bargains {
+			continue
+		}
+		i := slices.IndexFunc(s.Parties, func(x model.Party) bool { return x.Capital == p.Capital })
+		if i < 0 {
+			i, s.Parties = len(s.Parties), append(s.Parties, model.Party{Capital: p.Capital})
+		}
+		if s.Parties[i].Policy == nil {
+			s.Parties[i].Policy = &model.Policy{Otherwise: model.AnswerConsent}
+		}
+		s.Parties[i].Policy.Bargains = true
+	}
+}
+
+// TestVersionKeepsSecrets changes all that is assumed of the others, except who bargains, and adds a value and a working
 // text. A party's version must not change by a byte.
 func TestVersionKeepsSecrets(t *testing.T) {
 	tried := uint64(0)
@@ -176,6 +198,7 @@ func TestVersionKeepsSecrets(t *testing.T) {
 			continue
 		}
 		tried++
+		bargainAsIn(b, a)
 		for _, reader := range []string{"ka", model.Everyone} {
 			x, y := everythingFor(t, a, reader), everythingFor(t, b, reader)
 			if !reflect.DeepEqual(x, y) {

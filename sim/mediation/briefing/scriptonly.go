@@ -12,12 +12,14 @@ import (
 
 // ScriptOnly returns the scenario that is played for a party's version: it has no policies and no working texts.
 //
-// A computed vote can set off an amendment that the script alone does not make. Later votes would then meet
-// another text, so they are left out too. Only the script decides which: the real run would reveal limits.
+// A computed vote can set off an amendment that the script alone does not make, and a capital that bargains makes its own.
+// Later votes would then meet another text, so they are left out too. Only the script and who bargains decide which:
+// the real run would reveal limits.
 func ScriptOnly(ctx context.Context, whole *model.Scenario) (*model.Scenario, error) {
 	s := withParties(withoutWorkingTexts(whole), func(p *model.Party) { p.Policy = nil })
 	hasPolicy := func(p model.Party) bool { return p.Policy != nil }
-	if !slices.ContainsFunc(whole.Parties, hasPolicy) || !slices.ContainsFunc(s.Script, isReactiveAmendment) {
+	hidesReaction := slices.ContainsFunc(whole.Parties, hasPolicy) && slices.ContainsFunc(s.Script, isReactiveAmendment)
+	if !hidesReaction && !whole.Bargains() {
 		return s, nil
 	}
 	for { // a vote that is left out may have set off another amendment
@@ -25,7 +27,7 @@ func ScriptOnly(ctx context.Context, whole *model.Scenario) (*model.Scenario, er
 		if err != nil {
 			return nil, err
 		}
-		doubtful := votesInDoubt(s, r)
+		doubtful := votesInDoubt(s, r, whole.Parties)
 		if len(doubtful) == 0 {
 			return s, nil
 		}
@@ -37,8 +39,20 @@ func isReactiveAmendment(x model.Step) bool {
 	return x.When != nil && x.Move != nil && x.Move.Verb == terms.VerbAmend
 }
 
+// mayGetOffer reports whether a party that bargains may amend a plan.
+func mayGetOffer(s *model.Scenario, plan *model.Plan, parties []model.Party) bool {
+	if plan == nil {
+		return false
+	}
+	procedure := s.Charter.Procedure(plan.Draft.Procedure)
+	return procedure != nil && slices.ContainsFunc(parties, func(p model.Party) bool {
+		mayAmend := len(procedure.Amenders) == 0 || slices.Contains(procedure.Amenders, p.Capital)
+		return p.Policy != nil && p.Policy.Bargains && mayAmend && s.Charter.Capital(p.Capital).Role != terms.Observer
+	})
+}
+
 // votesInDoubt finds the steps that answer a plan at a time when an amendment that the run lacks could have changed it.
-func votesInDoubt(s *model.Scenario, r *sim.Report) map[model.Position]bool {
+func votesInDoubt(s *model.Scenario, r *sim.Report, parties []model.Party) map[model.Position]bool {
 	var moves []*sim.Played
 	made, proposed := map[model.Position]bool{}, map[string]terms.Instant{}
 	for _, x := range r.Timeline {
@@ -51,9 +65,14 @@ func votesInDoubt(s *model.Scenario, r *sim.Report) map[model.Position]bool {
 		}
 	}
 	amendable := map[string]terms.Instant{} // by plan: from when
-	namesVersion := map[model.Position]bool{}
+	for plan, at := range proposed {
+		if mayGetOffer(s, s.Plan(plan), parties) {
+			amendable[plan] = at
+		}
+	}
+	namesText := map[model.Position]bool{} // by its version, or as the co-sponsors of a proposal do
 	for _, x := range s.Script {
-		namesVersion[x.Pos] = x.Move != nil && x.Move.Version != 0
+		namesText[x.Pos] = x.Move != nil && (x.Move.Version != 0 || x.Move.Verb == terms.VerbPropose)
 		if !isReactiveAmendment(x) || made[x.Pos] {
 			continue
 		}
@@ -72,7 +91,7 @@ func votesInDoubt(s *model.Scenario, r *sim.Report) map[model.Position]bool {
 	doubtful := map[model.Position]bool{}
 	for _, m := range moves {
 		from, has := amendable[m.Plan]
-		if has && m.First >= from && answersText(m.Move) && !namesVersion[m.Pos] {
+		if has && m.First >= from && answersText(m.Move) && !namesText[m.Pos] {
 			doubtful[m.Pos] = true
 		}
 	}

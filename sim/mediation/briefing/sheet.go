@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
@@ -24,6 +25,7 @@ type Spreadsheet struct {
 	Texts []string
 
 	LeftOut []string // of the mediator's sheet: the names of the capitals that have limits, but no vote and so no column
+	Partial []string // of a party's sheet: the titles of the terms on which it lacks a limit of that party
 }
 
 // Sheet returns the positions of a scenario as a sheet. Of the options, only Reader, RoleSheet and Without count.
@@ -44,6 +46,7 @@ func Sheet(ctx context.Context, s *model.Scenario, o Options) (*Spreadsheet, err
 	if err != nil {
 		return nil, err
 	}
+	whole := s
 	t := talksFor(cut.Scenario, o, versions) // with the ids of the file, into which the sheet returns
 	if o.RoleSheet {
 		s = t.book.File
@@ -62,6 +65,7 @@ func Sheet(ctx context.Context, s *model.Scenario, o Options) (*Spreadsheet, err
 		return nil, fmt.Errorf("%s names two things, which a spreadsheet could tell apart only by disclosing an id; "+
 			"change one of the two titles", text.Quoted(titles[0]))
 	}
+	x.Partial = partialIn(x.Sheet, whole, o.Reader)
 	sent := *versions[0]
 	sent.Scenario = s
 	list := outgoing(&sent, o)
@@ -91,6 +95,36 @@ func leftOutOf(s *model.Scenario, sh *positions.Sheet) []string {
 		}
 	}
 	return terse.Each(feasible.Alphabetical(&s.Charter, ids), wording.WordsIn(s).Name)
+}
+
+// partialIn names the terms on which a party has a limit that its sheet has no cell for.
+func partialIn(sh *positions.Sheet, whole *model.Scenario, party string) (titles []string) {
+	policy, w := feasible.PartyOf(whole, party).Policy, wording.WordsIn(whole)
+	if policy == nil {
+		return nil
+	}
+	hasRows := func(test terms.Test) bool {
+		x := whole.Charter.Term(test.Term)
+		i := slices.IndexFunc(sh.Articles, func(a *positions.Article) bool { return a.Title == text.OneLine(x.Name()) })
+		if i < 0 || sh.Party(party) == nil || test.Op == terms.OpUnset {
+			return false
+		}
+		lacksRow := func(v terms.Value) bool {
+			label := text.OneLine(w.Value(x.ID, v))
+			return !slices.ContainsFunc(sh.Articles[i].Rows, func(row positions.Row) bool { return strings.EqualFold(row.Label, label) })
+		}
+		return feasible.IsRange(x) || !slices.ContainsFunc(test.Values, lacksRow)
+	}
+	for _, limit := range slices.Concat(policy.RedLines, policy.Needs) {
+		for _, test := range limit {
+			title := text.Quoted(text.OneLine(whole.Charter.Term(test.Term).Name()))
+			isInSheet := positions.IsAbout(limit, test.Term) && hasRows(test)
+			if !isInSheet && !slices.Contains(titles, title) {
+				titles = append(titles, title)
+			}
+		}
+	}
+	return titles
 }
 
 // forSheet returns the scenario of a party's version, with the articles of its papers and their authors.

@@ -10,6 +10,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/matrix"
+	"github.com/parley-sim/parley/sim/mediation/remarks"
 )
 
 // IDs makes ids from titles, each only once.
@@ -37,11 +38,23 @@ func (taken IDs) New(title, fallback string) string {
 	return id
 }
 
+// withoutRemark returns the part of a title that an id may have: nothing from a bracket on, and no words that a
+// redacted copy withholds. An id stays when its title is edited, and is in every capital's directory.
+func withoutRemark(title string) string {
+	for _, bracket := range []string{" (", " [", "（"} {
+		title, _, _ = strings.Cut(title, bracket)
+	}
+	if remarks.MentionsLimit(title) {
+		return ""
+	}
+	return title
+}
+
 // name gives an id to everything that has none. It avoids the ids in taken.
 func (s *Sheet) name(taken IDs) {
 	give := func(id *string, title, fallback string) {
 		if *id == "" {
-			*id = taken.New(title, fallback)
+			*id = taken.New(withoutRemark(title), fallback)
 		}
 	}
 	for _, p := range s.Parties {
@@ -62,7 +75,7 @@ func (s *Sheet) name(taken IDs) {
 		}
 		for i := range a.Rows {
 			if row := &a.Rows[i]; row.Value == "" && a.Kind == terms.KindChoice {
-				row.Value = scenarios.WriteText(values.New(row.Label, "value"))
+				row.Value = scenarios.WriteText(values.New(withoutRemark(row.Label), "value"))
 			}
 		}
 	}

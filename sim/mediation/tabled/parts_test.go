@@ -256,7 +256,7 @@ func TestUnnamedOptionsStandAsTheyWereMet(t *testing.T) {
 	table := New(&model.Scenario{}, "north")
 	table.need("x", terms.Choice("b"))
 	table.need("x", terms.Choice("a"))
-	table.cutOptions(&terms.Term{ID: "x", Kind: terms.KindChoice, Options: []string{"a", "b"}})
+	table.cutOptions(&terms.Term{ID: "x", Kind: terms.KindChoice, Options: []string{"a", "b"}}, map[string]int{})
 	if got := table.ids[name{"x", "b"}]; got != "untabled-1" {
 		t.Errorf("the first is called %s", got)
 	}

@@ -27,12 +27,13 @@ func (t *Table) cutTerms(s *model.Scenario) {
 		}
 	}
 	s.Charter.Terms = nil
+	placeholders := map[string]int{}
 	for _, x := range whole {
 		article := name{term: x.ID}
 		if !t.needed.has(article) {
 			continue
 		}
-		neutralOptions := t.cutOptions(&x)
+		neutralOptions := t.cutOptions(&x, placeholders)
 		t.cutDomain(&x)
 		x.Durations = slices.DeleteFunc(slices.Clone(x.Durations), func(d terms.Duration) bool { return !t.needed.has(nameOf(x.ID, terms.Span(d))) })
 		slices.SortFunc(x.Durations, func(a, b terms.Duration) int { return cmp.Compare(a.Nominal(), b.Nominal()) })
@@ -55,8 +56,8 @@ func (t *Table) cutTerms(s *model.Scenario) {
 
 // cutOptions leaves the options that the version refers to. They stand in the order in which it meets
 // them, since that of the file can come from the columns of others. Those without a name come last,
-// and it returns their new ids.
-func (t *Table) cutOptions(x *terms.Term) (neutral []string) {
+// and it returns their new ids. placeholders counts each kind across all terms, since two values with one number would seem equal.
+func (t *Table) cutOptions(x *terms.Term, placeholders map[string]int) (neutral []string) {
 	whole, taken := *x, ids{}
 	var named, unnamed []string
 	for _, option := range whole.Options {
@@ -79,8 +80,10 @@ func (t *Table) cutOptions(x *terms.Term) (neutral []string) {
 			}
 		}
 		id := ""
-		if n := i + 1 - len(named); n > 0 {
+		if i >= len(named) {
 			why := t.whyUnnamed(name{x.ID, option})
+			placeholders[why]++
+			n := placeholders[why]
 			id, title = taken.free(fmt.Sprint(why, "-", n)), neutralTitle(why, "value", n)
 		} else {
 			id = taken.shown(option, title)

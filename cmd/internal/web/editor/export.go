@@ -119,6 +119,9 @@ func (x *Exported) spreadsheet(ctx context.Context, s *model.Scenario, format st
 	if len(sh.LeftOut) > 0 {
 		x.Holds = "Contains the voting parties’ limits, but not those of " + text.Join(sh.LeftOut, "or") + "."
 	}
+	if len(sh.Partial) > 0 {
+		x.Holds = "Contains " + briefing.Whose(s, o.Reader) + " limits, but not all of those on " + text.Join(sh.Partial, "and") + "."
+	}
 	if format == "xlsx" {
 		x.Bytes, err = sh.XLSX()
 		return err
