@@ -124,7 +124,7 @@ func (r *Result) faultName(f *Finding) string {
 }
 
 // outcomeCell says what becomes of the plans. Of several plans, it names the worst first.
-// Of many, it names only the worst and the dependent plans that the fault stops.
+// Of many, it names only the worst and some plans that the fault stops.
 func (r *Result) outcomeCell(f *Finding) string {
 	const mostNamed, mostStopped = 3, 6
 	state := func(c Change) string {

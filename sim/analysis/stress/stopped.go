@@ -1,0 +1,22 @@
+package stress
+
+import "slices"
+
+// stoppedBy returns the plans that the run of a finding loses or delays.
+// Finding.Changes lacks such a plan if a shorter fault of the same target stops it, too.
+func (r *Result) stoppedBy(f *Finding) []Change {
+	return slices.DeleteFunc(changesBetween(f.run.Report, r.base), func(c Change) bool {
+		return c.effect() != Loses && c.effect() != Delays
+	})
+}
+
+// namedChanges returns the changes of a finding, and then the other plans that it stops.
+func (f *Finding) namedChanges() []Change {
+	all := slices.Clone(f.Changes)
+	for _, c := range f.stopped {
+		if !slices.ContainsFunc(f.Changes, func(own Change) bool { return own.ID == c.ID }) {
+			all = append(all, c)
+		}
+	}
+	return all
+}
