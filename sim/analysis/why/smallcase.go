@@ -83,13 +83,17 @@ func (c *SmallCase) Write(w io.Writer, o report.Options) error {
 		rows = append(rows, []string{place(f.Line), f.At, f.Text})
 	}
 	p.Table("  ", nil, rows)
+	where := ""
+	if len(c.Faults) < c.Of { // in the whole file, other faults can cause the same failure
+		where = " in the reduced scenario"
+	}
 	switch {
 	case !c.Minimal:
 		p.Line("The search was not finished, so fewer faults may be enough.")
 	case len(c.Faults) == 1:
-		p.Line("Without it, this failure goes away.")
+		p.Line("Without it, this failure goes away" + where + ".")
 	default:
-		p.Line("Without any one of these, this failure goes away.")
+		p.Line("Without any one of these, this failure goes away" + where + ".")
 	}
 	_, err := io.WriteString(w, p.String())
 	return err
