@@ -30,6 +30,16 @@ func firstFailure(r *sim.Report) *failure {
 	return &failure{i, facts, surprise.Deciding(e, facts)[0]}
 }
 
+// countFailures returns how many parts of the expectations of a run have failed.
+func countFailures(r *sim.Report) (n int) {
+	for i, f := range r.Findings {
+		if hasFailed(f) {
+			n += len(surprise.Deciding(&r.Scenario.Expect[i], f.Facts))
+		}
+	}
+	return n
+}
+
 func hasFailed(f sim.Finding) bool { return !f.Held && !f.Unjudged && f.Facts != nil }
 
 // firstPart returns the facts with only their first part, at each level.

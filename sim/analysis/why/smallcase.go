@@ -28,6 +28,7 @@ type SmallCase struct {
 	File    string        `json:"-"`       // the text of the scenario with only these faults
 
 	base      *sim.Report
+	failures  int  // of the file's run: see countFailures
 	isUnknown bool // the run ended without a quorum, and the missing moves could have met the expectation
 }
 
@@ -42,7 +43,7 @@ type NeededFault struct {
 func (x *shrinker) caseOf(faults []model.Step) *SmallCase {
 	s, found := x.base.Scenario, x.base.Findings[x.failure.index]
 	c := &SmallCase{Line: found.Pos.Line, Plan: x.failure.part.PlanID(), Of: len(faultsOf(s.Script)),
-		base: x.base, isUnknown: x.base.NoQuorum && !found.Settled}
+		base: x.base, failures: countFailures(x.base), isUnknown: x.base.NoQuorum && !found.Settled}
 	narrowed := *x.base
 	narrowed.Findings = slices.Clone(narrowed.Findings)
 	narrowed.Findings[x.failure.index].Facts = x.failure.facts
@@ -94,6 +95,9 @@ func (c *SmallCase) Write(w io.Writer, o report.Options) error {
 		p.Line("Without it, this failure goes away" + where + ".")
 	default:
 		p.Line("Without any one of these, this failure goes away" + where + ".")
+	}
+	if c.failures > 1 {
+		p.Line(fmt.Sprintf("This is the first of %d failures. The others can have other causes.", c.failures))
 	}
 	_, err := io.WriteString(w, p.String())
 	return err

@@ -198,7 +198,11 @@ func (t Contraster) note(r *contrast.Row) string {
 		notes = append(notes, "triggered by "+t.moves([]*terms.Move{x.Move}))
 	}
 	if len(r.Shared) > 0 {
-		notes = append(notes, "due on "+t.Since(r.Due)+", but delayed by "+t.nameFailures(r.Shared, true)+" in the scenario")
+		harm := "delayed"
+		if r.Cells[contrast.Base].State == contrast.Uncommitted {
+			harm = "kept out"
+		}
+		notes = append(notes, "due on "+t.Since(r.Due)+", but "+harm+" by "+t.nameFailures(r.Shared, true)+" in the scenario")
 	}
 	return strings.Join(notes, "; ")
 }
