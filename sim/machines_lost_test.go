@@ -6,9 +6,9 @@ import (
 	"reflect"
 	"testing"
 
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/simtest/grown"
-	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 // TestShortWaitsOfALostClusterKeepTheRecord compares each stream with a twin that waits in full,
@@ -33,8 +33,11 @@ func TestShortWaitsOfALostClusterKeepTheRecord(t *testing.T) {
 		s.Faults = append(s.Faults, never)
 		var runs [2]*sim.Report
 		for i, text := range []string{file, string(s.Scenario())} {
-			var err error
-			if runs[i], err = sim.Play(t.Context(), reporttest.Parse(t, text), sim.Options{}); err != nil {
+			parsed, err := scenarios.Parse("-", []byte(text))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if runs[i], err = sim.Play(t.Context(), parsed, sim.Options{}); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -97,7 +97,7 @@ func TestTalksFromAFile(t *testing.T) {
 			want, m := typistIn(t, dir), harness.LocalCluster{T: t, Folder: filepath.Join(dir, console.DataHome, "t")}
 			t.Cleanup(func() { _ = harness.ParleyCommand(t, dir, "down", "--data", m.Folder).Run() })
 			_ = os.WriteFile(filepath.Join(dir, "t.yaml"), []byte(secretTalks+more), 0o600)
-			want(0, "init t.yaml -o parley-data/other", "even if nobody proposes them: truce.")
+			want(0, "init t.yaml -o parley-data/other --share-unlisted", "even if nobody proposes them: truce.")
 			want(0, "up t.yaml -d")
 			_ = os.WriteFile(filepath.Join(dir, "t.yaml"), []byte(strings.Replace(secretTalks, "20 km", "35 km", 1)+more), 0o600)
 			want(0, "up t.yaml -d", "Updated 1 plan from the file: truce")

@@ -115,7 +115,7 @@ func TestALostVetoOfAnExtensionCanBeRetried(t *testing.T) {
 func TestALateRetryIsToldApartFromTheLostVeto(t *testing.T) {
 	t.Parallel()
 	skipIfShort(t)
-	m := upWith(t, "north south isle --rule majority --veto isle")
+	m := upWith(t, "north south isle --rule majority --veto isle --callers north")
 	m.Want(0, "propose truce --set zone=wide --as north,south")
 	m.Want(0, "crash isle")
 	m.Want(3, "veto truce --as isle --wait 1s")

@@ -1,4 +1,4 @@
-package account_test
+package report_test
 
 import (
 	"context"
