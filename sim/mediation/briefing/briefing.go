@@ -107,12 +107,7 @@ func mayHaveLimits(s *model.Scenario, party string) bool {
 // Play plays a scenario without machines: with its policies, and without. A capital that a program
 // would play does only what the script says.
 func Play(ctx context.Context, s *model.Scenario) (*Talks, error) {
-	withoutPrograms := withParties(s, func(p *model.Party) {
-		if p.Policy != nil && len(p.Policy.Program) > 0 {
-			p.Policy = nil
-		}
-	})
-	book, err := bookOf(ctx, withoutPrograms, s)
+	book, err := bookOf(ctx, withoutPrograms(s), s)
 	if err != nil {
 		return nil, err
 	}

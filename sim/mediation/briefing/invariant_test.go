@@ -1,6 +1,7 @@
 package briefing
 
 import (
+	"errors"
 	"fmt"
 	"reflect"
 	"regexp"
@@ -165,32 +166,10 @@ func checkTabled(t *testing.T, p *paper, run *sim.Report) {
 	}
 }
 
-// bargainAsIn lets the same capitals bargain in s as in other. That decides which scripted votes a version keeps.
-func bargainAsIn(s, other *model.Scenario) {
-	for _, p := range s.Parties {
-		if p.Policy != nil {
-			p.Policy.Bargains = false
-		}
-	}
-	for _, p := range other.Parties {
-		if p.Policy == nil || !p.Policy.Bargains {
-			continue
-		}
-		i := slices.IndexFunc(s.Parties, func(x model.Party) bool { return x.Capital == p.Capital })
-		if i < 0 {
-			i, s.Parties = len(s.Parties), append(s.Parties, model.Party{Capital: p.Capital})
-		}
-		if s.Parties[i].Policy == nil {
-			s.Parties[i].Policy = &model.Policy{Otherwise: model.AnswerConsent}
-		}
-		s.Parties[i].Policy.Bargains = true
-	}
-}
-
-// TestVersionKeepsSecrets changes all that is assumed of the others, except who bargains, and adds a value and a working
+// TestVersionKeepsSecrets changes all that is assumed of the others, and adds a value and a working
 // text. A party's version must not change by a byte.
 func TestVersionKeepsSecrets(t *testing.T) {
-	tried := uint64(0)
+	tried, refused := uint64(0), uint64(0)
 	for seed := range seeds() / 2 {
 		a, errA := scenarios.Parse("-", edit.WithEarlierFormat([]byte(randomScenario(seed, seed))))
 		b, errB := scenarios.Parse("-", edit.WithEarlierFormat([]byte(randomScenario(seed, seed+1000))))
@@ -198,9 +177,12 @@ func TestVersionKeepsSecrets(t *testing.T) {
 			continue
 		}
 		tried++
-		bargainAsIn(b, a)
 		for _, reader := range []string{"ka", model.Everyone} {
 			x, y := everythingFor(t, a, reader), everythingFor(t, b, reader)
+			if x == nil || y == nil {
+				refused++
+				continue
+			}
 			if !reflect.DeepEqual(x, y) {
 				t.Fatalf("seed %d: the version for %s changes from\n%v\nto\n%v", seed, reader, x, y)
 			}
@@ -212,10 +194,17 @@ func TestVersionKeepsSecrets(t *testing.T) {
 	if tried < seeds()/8 {
 		t.Errorf("only %d pairs of scenarios are valid", tried)
 	}
+	if refused > tried/2 {
+		t.Errorf("%d of %d pairs of versions are refused", refused, 2*tried)
+	}
 }
 
+// everythingFor returns nil if the version is refused for a misplaced vote, which only its sender learns.
 func everythingFor(t *testing.T, s *model.Scenario, reader string) []any {
 	b, err := Write(t.Context(), s, Options{Reader: reader})
+	if _, isRefused := errors.AsType[*MisplacedVoteError](err); isRefused {
+		return nil
+	}
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -2,104 +2,135 @@ package briefing
 
 import (
 	"context"
+	"fmt"
+	"reflect"
 	"slices"
 
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/mediation/standing"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // ScriptOnly returns the scenario that is played for a party's version: it has no policies and no working texts.
-//
-// A computed vote can set off an amendment that the script alone does not make, and a capital that bargains makes its own.
-// Later votes would then meet another text, so they are left out too. Only the script and who bargains decide which:
-// the real run would reveal limits.
-func ScriptOnly(ctx context.Context, whole *model.Scenario) (*model.Scenario, error) {
-	s := withParties(withoutWorkingTexts(whole), func(p *model.Party) { p.Policy = nil })
+func ScriptOnly(whole *model.Scenario) *model.Scenario {
+	return withParties(withoutWorkingTexts(whole), func(p *model.Party) { p.Policy = nil })
+}
+
+// MisplacedVoteError says that a party's version would show a scripted vote on terms that it was not cast on.
+// It depends on the parties' limits, so it is only for the sender.
+type MisplacedVoteError struct {
+	Line          int
+	Capital, Plan string
+	Version       int  // the version that the vote answers with the policies
+	IsLater       bool // the copy does not have that version yet
+	Bargains      bool // a party bargains, which no briefing shows
+}
+
+func (e *MisplacedVoteError) Error() string {
+	nameVersion, simulated := "", "use --simulated"
+	if e.IsLater {
+		nameVersion = fmt.Sprintf("add “version: %d” to that step, so that the copy does not count it; or ", e.Version)
+	}
+	if e.Bargains {
+		simulated += " with run or view"
+	}
+	return fmt.Sprintf("line %d: the copy would show the vote of %s on %s for the wrong terms, because it hides computed votes and offers, "+
+		"and they change the text. To make a copy, %sscript each amendment with “at” in place of “when”%s; or %s, which can reveal limits",
+		e.Line, text.Quoted(e.Capital), text.Quoted(e.Plan), nameVersion, terse.Only(e.Bargains, " or “bargains”"), simulated)
+}
+
+// CheckVotes returns a [MisplacedVoteError] if a scripted vote counts for other terms in a party's version than
+// in the run with the policies. played is the scenario of that version, such as that of [ScriptOnly].
+// Both runs are without nodes, faults and programs.
+func CheckVotes(ctx context.Context, whole, played *model.Scenario, seed *int64) error {
 	hasPolicy := func(p model.Party) bool { return p.Policy != nil }
-	hidesReaction := slices.ContainsFunc(whole.Parties, hasPolicy) && slices.ContainsFunc(s.Script, isReactiveAmendment)
+	hidesPolicies := slices.ContainsFunc(whole.Parties, hasPolicy) && !slices.ContainsFunc(played.Parties, hasPolicy)
+	hidesReaction := hidesPolicies && slices.ContainsFunc(played.Script, isReactiveAmendment)
 	if !hidesReaction && !whole.Bargains() {
-		return s, nil
+		return nil
 	}
-	for { // a vote that is left out may have set off another amendment
-		r, err := sim.Play(ctx, s, sim.Options{On: sim.Direct})
-		if err != nil {
-			return nil, err
-		}
-		doubtful := votesInDoubt(s, r, whole.Parties)
-		if len(doubtful) == 0 {
-			return s, nil
-		}
-		s.Script = terse.Filter(s.Script, func(x model.Step) bool { return !doubtful[x.Pos] })
+	cast, err := scriptedVotes(ctx, withoutPrograms(whole), seed)
+	if err != nil {
+		return err
 	}
+	shown, err := scriptedVotes(ctx, played, seed)
+	if err != nil {
+		return err
+	}
+	for i, step := range publicSteps(whole) { // played has the same steps, on other lines
+		for _, capital := range step.By {
+			there, isCast := cast[stepBy{step.Pos, capital}]
+			here, isShown := shown[stepBy{played.Script[i].Pos, capital}]
+			if isCast && isShown && !reflect.DeepEqual(here.values, there.values) {
+				return &MisplacedVoteError{Line: step.Pos.Line, Capital: capital, Plan: step.Move.Plan,
+					Version: there.version, IsLater: there.version > here.version, Bargains: whole.Bargains()}
+			}
+		}
+	}
+	return nil
 }
 
 func isReactiveAmendment(x model.Step) bool {
 	return x.When != nil && x.Move != nil && x.Move.Verb == terms.VerbAmend
 }
 
-// mayGetOffer reports whether a party that bargains may amend a plan.
-func mayGetOffer(s *model.Scenario, plan *model.Plan, parties []model.Party) bool {
-	if plan == nil {
-		return false
-	}
-	procedure := s.Charter.Procedure(plan.Draft.Procedure)
-	return procedure != nil && slices.ContainsFunc(parties, func(p model.Party) bool {
-		mayAmend := len(procedure.Amenders) == 0 || slices.Contains(procedure.Amenders, p.Capital)
-		return p.Policy != nil && p.Policy.Bargains && mayAmend && s.Charter.Capital(p.Capital).Role != terms.Observer
-	})
+// stepBy identifies the move of one capital in a step of the script.
+type stepBy struct {
+	pos     model.Position
+	capital string
 }
 
-// votesInDoubt finds the steps that answer a plan at a time when an amendment that the run lacks could have changed it.
-func votesInDoubt(s *model.Scenario, r *sim.Report, parties []model.Party) map[model.Position]bool {
-	var moves []*sim.Played
-	made, proposed := map[model.Position]bool{}, map[string]terms.Instant{}
+// votedText is the version that a move answers, and the terms that it counts for.
+type votedText struct {
+	version int
+	values  map[string]terms.Value
+}
+
+// scriptedVotes plays a scenario, and returns the text of each scripted vote that counts.
+func scriptedVotes(ctx context.Context, s *model.Scenario, seed *int64) (map[stepBy]votedText, error) {
+	r, err := sim.Play(ctx, s, sim.Options{On: sim.Direct, Seed: seed})
+	if err != nil {
+		return nil, err
+	}
+	type moveID struct {
+		capital string
+		number  uint64
+	}
+	steps := map[moveID]model.Position{}
 	for _, x := range r.Timeline {
-		if x.Kind != sim.ItemMove {
+		if x.Kind == sim.ItemMove && !x.Move.Policy {
+			steps[moveID{x.Move.Capital, x.Move.Number}] = x.Move.Pos
+		}
+	}
+	book, votes := standing.New(s), map[stepBy]votedText{}
+	for i, entry := range r.Record {
+		book.Take(&r.Record[i])
+		m := entry.Move
+		pos, isScripted := steps[moveID{m.Capital, m.Number}]
+		if !isScripted || entry.Result.Refused || m.Plan == "" {
 			continue
 		}
-		moves, made[x.Move.Pos] = append(moves, x.Move), true
-		if _, again := proposed[x.Move.Plan]; !again && x.Move.Verb == terms.VerbPropose {
-			proposed[x.Move.Plan] = x.At
-		}
-	}
-	amendable := map[string]terms.Instant{} // by plan: from when
-	for plan, at := range proposed {
-		if mayGetOffer(s, s.Plan(plan), parties) {
-			amendable[plan] = at
-		}
-	}
-	namesText := map[model.Position]bool{} // by its version, or as the co-sponsors of a proposal do
-	for _, x := range s.Script {
-		namesText[x.Pos] = x.Move != nil && (x.Move.Version != 0 || x.Move.Verb == terms.VerbPropose)
-		if !isReactiveAmendment(x) || made[x.Pos] {
+		view := viewIn(book, m.Plan)
+		voted := votedText{view.Version, map[string]terms.Value{}}
+		if consentsByAmending(s, &m) {
+			voted.version--
+		} else if !m.IsAnswer() {
 			continue
 		}
-		from, isProposed := proposed[x.Move.Plan]
-		if !isProposed {
-			continue
+		for _, setting := range view.Terms {
+			voted.values[setting.Term] = setting.Value
 		}
-		if x.At != nil {
-			from = max(from, s.Charter.Start.Add(x.At.Min))
-		}
-		from = from.Add(x.After.Min)
-		if other, has := amendable[x.Move.Plan]; !has || from < other {
-			amendable[x.Move.Plan] = from
-		}
+		votes[stepBy{pos, m.Capital}] = voted
 	}
-	doubtful := map[model.Position]bool{}
-	for _, m := range moves {
-		from, has := amendable[m.Plan]
-		if has && m.First >= from && answersText(m.Move) && !namesText[m.Pos] {
-			doubtful[m.Pos] = true
-		}
-	}
-	return doubtful
+	return votes, nil
 }
 
-// answersText reports whether a move takes a stand on the present text of a plan.
-func answersText(m terms.Move) bool {
-	verbs := []terms.Verb{terms.VerbConsent, terms.VerbObject, terms.VerbAbstain, terms.VerbVeto, terms.VerbLift, terms.VerbAmend}
-	return slices.Contains(verbs, m.Verb) && m.Incident == "" && m.Step == ""
+// consentsByAmending reports whether a move is an amendment that is also its author's consent to the new text.
+func consentsByAmending(s *model.Scenario, m *terms.Move) bool {
+	author := s.Charter.Capital(m.Capital)
+	isMediator := author != nil && author.Role == terms.Mediator
+	return m.Verb == terms.VerbAmend && !m.NoConsent && !isMediator
 }

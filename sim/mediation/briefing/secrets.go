@@ -43,10 +43,7 @@ func talksFor(whole *model.Scenario, o Options, versions []*report.Run) *Talks {
 
 // playUnredacted returns the run that a party's version tells, and the scenario that was played for it.
 func playUnredacted(ctx context.Context, whole *model.Scenario, o Options) (*report.Run, *model.Scenario, error) {
-	played, err := ScriptOnly(ctx, whole)
-	if err != nil {
-		return nil, nil, err
-	}
+	played := ScriptOnly(whole)
 	if o.Simulated {
 		played = withParties(withoutWorkingTexts(whole), func(p *model.Party) {
 			if p.Policy != nil && len(p.Policy.Program) > 0 {
@@ -57,6 +54,7 @@ func playUnredacted(ctx context.Context, whole *model.Scenario, o Options) (*rep
 		})
 	}
 	run := &report.Run{Scenario: whole, Report: &sim.Report{}}
+	var err error
 	if !o.RoleSheet {
 		run.Report, err = PlayScriptFirst(ctx, played)
 	}
@@ -106,12 +104,26 @@ func bookFor(version *report.Run, simulated bool) *standing.Book {
 
 // withoutWorkingTexts returns a copy of a scenario without its working texts and the moves on them.
 func withoutWorkingTexts(s *model.Scenario) *model.Scenario {
-	isWorking := func(plan string) bool { return s.Plan(plan) != nil && s.Plan(plan).Working }
 	c := new(*s)
 	c.Plans = terse.Filter(s.Plans, func(p model.Plan) bool { return !p.Working })
-	c.Script = terse.Filter(s.Script, func(x model.Step) bool { return x.Move == nil || !isWorking(x.Move.Plan) })
+	c.Script = publicSteps(s)
 	for i := range c.Script { // a drawn delay depends on the line of its step, and a secret can add lines
 		c.Script[i].Pos.Line = i + 1
 	}
 	return c
+}
+
+// publicSteps returns a copy of the script without the moves on working texts.
+func publicSteps(s *model.Scenario) []model.Step {
+	isWorking := func(plan string) bool { return s.Plan(plan) != nil && s.Plan(plan).Working }
+	return terse.Filter(s.Script, func(x model.Step) bool { return x.Move == nil || !isWorking(x.Move.Plan) })
+}
+
+// withoutPrograms returns a copy of a scenario in which no program plays a capital.
+func withoutPrograms(s *model.Scenario) *model.Scenario {
+	return withParties(s, func(p *model.Party) {
+		if p.Policy != nil && len(p.Policy.Program) > 0 {
+			p.Policy = nil
+		}
+	})
 }

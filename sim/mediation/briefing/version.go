@@ -37,9 +37,14 @@ func writeVersion(ctx context.Context, s *model.Scenario, o Options) (*Briefing,
 	if err != nil {
 		return nil, err
 	}
-	unredacted, _, err := playUnredacted(ctx, s, o)
+	unredacted, played, err := playUnredacted(ctx, s, o)
 	if err != nil {
 		return nil, err
+	}
+	if !o.RoleSheet { // a role sheet shows no votes
+		if err := CheckVotes(ctx, s, played, nil); err != nil {
+			return nil, err
+		}
 	}
 	unread := whole.unreadNotes(o.Reader, t.book.File.Charter.Terms)
 	list := outgoing(versions[len(versions)-1], o)

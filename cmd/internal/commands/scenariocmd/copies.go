@@ -25,8 +25,8 @@ type partyCopy struct {
 // it plays the scenario again without its policies, so that no outcome or date depends on them.
 func copyFor(e *console.Env, c *cli.Context, run report.Run) (partyCopy, error) {
 	if !c.Bool("simulated") {
-		script, err := briefing.ScriptOnly(c.Context, run.Scenario)
-		if err != nil {
+		script := briefing.ScriptOnly(run.Scenario)
+		if err := briefing.CheckVotes(c.Context, run.Scenario, script, &run.Seed); err != nil {
 			return partyCopy{}, err
 		}
 		job := worker.Job{Scenario: script, Seed: &run.Seed, On: sim.Virtual}

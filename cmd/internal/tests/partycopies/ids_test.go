@@ -14,6 +14,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/web/page"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/mediation/briefing"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 	"github.com/parley-sim/parley/sim/trace"
@@ -107,7 +108,8 @@ func deliveries(t *testing.T, run, version *report.Run) (all []delivery) {
 	for _, o := range []editor.ExportOptions{{Format: "md"}, {Format: "html", Simulated: true}, {Format: "csv"}} {
 		o.Reader = reader
 		x, err := editor.ExportWithout(t.Context(), run.Scenario, o)
-		if isRepeatedTitle(err) {
+		_, isMisplaced := errors.AsType[*briefing.MisplacedVoteError](err)
+		if isRepeatedTitle(err) || isMisplaced {
 			continue
 		} else if err != nil {
 			t.Fatal(err)
