@@ -47,3 +47,16 @@ func TestAnExpectationAboutANodeThatIsDown(t *testing.T) {
 		}
 	}
 }
+
+func TestALostProposalInAStreamIsNotCalledUnproposed(t *testing.T) {
+	all, _ := outputs(t, reporttest.PlayOnMachines(t, threeWhoConsent+`script:
+  - {at: 0s, repeat: 3, every: 30s, propose: w, by: a, retry: false}
+  - {at: 25s, crash: [b, c], for: 10s}
+expect: [{plan: w, outcome: adopted}]
+`))
+	for form, got := range all {
+		if !strings.Contains(got, "the proposal of w-2 was not committed") || strings.Contains(got, "not proposed") {
+			t.Errorf("got in %s\n%s\nwant the proposal to be called uncommitted", form, got)
+		}
+	}
+}
