@@ -60,3 +60,17 @@ expect: [{plan: w, outcome: adopted}]
 		}
 	}
 }
+
+func TestTooManyFaultsAreCountedInsteadOfListed(t *testing.T) {
+	all, _ := outputs(t, reporttest.PlayOnMachines(t, threeWhoConsent+`script:
+  - {at: 1s, repeat: 6, every: 5s, crash: b, for: 1s}
+  - {at: 40s, isolate: c}
+  - {at: 50s, say: Hello, by: a}
+expect: [{logs: equal}]
+`))
+	for form, got := range all {
+		if !strings.Contains(got, "13 faults and repairs") || strings.Contains(got, "crashed: B") {
+			t.Errorf("got in %s\n%s\nwant a count, and no harmless crash", form, got)
+		}
+	}
+}
