@@ -158,3 +158,17 @@ func TestFailedWriteLosesNothing(t *testing.T) {
 	parley(t, 0, "new new.yaml") // no partial file is in the way
 	parley(t, 0, "lesson start 1 one")
 }
+
+func TestInterruptedWhySaysThatNothingIsSaved(t *testing.T) {
+	newUser(t)
+	ctx, interrupt := context.WithCancel(t.Context())
+	interrupt()
+	var stderr strings.Builder
+	status := Run(ctx, strings.Fields("parley why a.yaml --keep small.yaml"), nil, io.Discard, &stderr)
+	if status != 3 || !strings.Contains(stderr.String(), "nothing was saved to small.yaml") {
+		t.Errorf("got status %d and %q, want 3 and that nothing was saved", status, &stderr)
+	}
+	if _, err := os.Stat("small.yaml"); err == nil {
+		t.Error("small.yaml exists")
+	}
+}

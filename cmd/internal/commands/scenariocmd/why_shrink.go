@@ -35,7 +35,7 @@ func wantsSmallCase(c *cli.Context, s *inputs.Source) bool {
 func findSmallCase(c *cli.Context, e *console.Env, s *inputs.Source, judged *sim.Report) (*why.SmallCase, error) {
 	small, err := why.Shrink(c.Context, s.Named(), judged, playerOf(e))
 	switch {
-	case c.Context.Err() != nil:
+	case c.Context.Err() != nil && !hasFile(small):
 		return small, c.Context.Err()
 	case err != nil && !c.IsSet("keep"):
 		e.PrintErr("parley: %s: cannot tell which faults the failed expectation needs: %v", s.ID, err)
@@ -52,11 +52,14 @@ func findSmallCase(c *cli.Context, e *console.Env, s *inputs.Source, judged *sim
 	return small, e.WriteBytes(c.String("keep"), []byte(inputs.Runnable(e, small.File)))
 }
 
+// hasFile reports whether the search for a case has finished, so that there is a file to save.
+func hasFile(small *why.SmallCase) bool { return small != nil && small.File != "" }
+
 // printSmallCase prints a case, and the command that saves or replays it.
 func printSmallCase(c *cli.Context, e *console.Env, small *why.SmallCase) error {
 	err := small.Write(e.Stdout, e.Style(c))
 	switch {
-	case small.File == "":
+	case !hasFile(small):
 		return err
 	case c.IsSet("keep"):
 		return errors.Join(err, e.Print("\nTo replay this case, run %s.\n", advice.Command("run", advice.File(c.String("keep")))))
