@@ -199,7 +199,7 @@ func TestSearchesOfAnEngineer(t *testing.T) {
 		"conditional consent":             "docs-scenarios-how-do-i-say--consent-only-if",
 		"counter-proposals":               "docs-scenarios-reference--moves",
 		"assert outcome":                  "docs-scenarios-expectations--",
-		"what is a charter":               "docs-glossary--the-record",
+		"what is a charter":               "docs-glossary--other-names",
 		"adding a node":                   "docs-engineers-members--admit-and-expel",
 		"prevote":                         "docs-teachers-stage--which-raft",
 		"example scenario":                "docs-scenarios-library--built-in",
@@ -227,6 +227,23 @@ func TestSearchesOfAnEngineer(t *testing.T) {
 		t.Error("the diagram of the architecture does not show")
 	}
 }
+
+// missedMeanings asks for each word of the glossary, and returns the questions that lead elsewhere than to its row.
+const missedMeanings = `{
+	document.body.hidden = true; // drawing each hit would take most of the time
+	const rows = [...document.querySelectorAll("#docs-glossary tbody tr")];
+	const term = rows.find((row) => row.cells[0].textContent === "term");
+	const questions = [
+		...rows.flatMap((row) => row.cells[0].textContent.split(", ").map((word) => ["what is a " + word, row])),
+		...["What are terms?", "what does term mean", "define term"].map((question) => [question, term]),
+	];
+	questions.filter(([question, row]) => {
+		query.value = question;
+		query.dispatchEvent(new Event("input"));
+		query.form.requestSubmit();
+		return document.querySelector(".hit") !== row;
+	}).map(([question]) => question)
+}`
 
 func TestFirstHits(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "manual.html")
@@ -269,6 +286,10 @@ func TestFirstHits(t *testing.T) {
 		found.querySelector("ol").textContent`)
 	if !strings.Contains(all, "parley why--max-changes") {
 		t.Error("a part of a flag's name does not find the flag")
+	}
+	missed := browser.Eval[[]string](tab, missedMeanings)
+	if len(missed) > 0 {
+		t.Errorf("these questions do not find their row of the glossary first: %q", missed)
 	}
 }
 

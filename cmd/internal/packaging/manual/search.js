@@ -17,6 +17,7 @@
 
 const mostShown = 40;
 const filler = /^(?:an?|the|is|are|of|to|in|on|for|and|i|my|do|does|how|what|can|it)$/;
+const askedWord = /^(?:what(?:['’]s| is| are| does)|define|meaning of) +(?:(?:an?|the) +)?["“]?(.+?)["”]?(?: mean)? *\??$/i;
 const forContributors = /^(?:contributing|docs-contributing-[a-z-]+?|node-design)--/;
 const withDefinitions = /^(?:docs-scenarios-keys--|flags--|docs-engineers-cluster-reference--configjson)/;
 // These tables have nearly every word, and would hide the sections that explain it. Only names find their rows.
@@ -162,6 +163,26 @@ function addDefinitions(matches, name) {
 }
 
 /**
+ * Puts the glossary's row first if a query asks for the meaning of its word, as "what is a term" does.
+ * @param {Hit[]} hits
+ * @param {string} query
+ * @returns {Hit[]}
+ */
+function addMeaning(hits, query) {
+  const word = query.trim().match(askedWord)?.[1];
+  if (!word) return hits;
+  const rows = sections
+    .filter((section) => section.id.startsWith("docs-glossary--"))
+    .flatMap((section) => section.blocks.filter((block) => block.matches("tbody tr")).map((block) => ({ section, block })));
+  /** @param {Hit} row */
+  const namesOf = (row) => textOf(row.block.children[0]).toLowerCase().split(", ");
+  // The spelling comes before the stem, which "veto" and "vetoed" share.
+  const row = rows.find((other) => namesOf(other).includes(word.toLowerCase())) ??
+    rows.find((other) => namesOf(other).map(spaced).includes(spaced(word)));
+  return row ? [row, ...hits.filter((hit) => hit.section !== row.section)] : hits;
+}
+
+/**
  * Returns the part of a text around the first of the words, with these marked.
  * @param {string} text
  * @param {string[]} words
@@ -216,7 +237,7 @@ function showMatches() {
   panel.hidden = words.length === 0;
   if (panel.hidden) return;
   const matches = search(sections, words);
-  const hits = addDefinitions(matches, nameOf(input.value));
+  const hits = addMeaning(addDefinitions(matches, nameOf(input.value)), input.value);
   const hasDefinition = hits.length > matches.length;
   const isPartial = !hasDefinition && matches.length > 0 && matches.every((match) => match.found < words.length);
   summary.textContent = summaryOf(hits.length) + (isPartial ? ", with some of these words" : "");
