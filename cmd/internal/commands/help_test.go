@@ -32,6 +32,14 @@ func TestFirstHelp(t *testing.T) {
 	}
 }
 
+func TestHelpOfLessonFitsTwoScreens(t *testing.T) {
+	t.Parallel()
+	help := parley(t, 0, "help lesson")
+	if rows := strings.Count(help, "\n"); rows > 2*30 || !strings.Contains(help, "docs/teachers/marking.md") {
+		t.Errorf("the help takes %d rows, want at most 60, and the page on grading:\n%s", rows, help)
+	}
+}
+
 func TestHelpAllExplainsEachCommand(t *testing.T) {
 	t.Parallel()
 	e := &console.Env{}

@@ -24,10 +24,9 @@ var replacedWords = map[string]string{
 
 // keptWords has the files that may contain one of those words.
 var keptWords = map[string]string{
-	"node/host/restore.go":                          "folder",     // the text of a stored move
-	"cmd/internal/cli/cmdline/habits.go":            "folder",     // a flag that users try
-	"cmd/internal/commands/teachcmd/lesson_help.go": "folder",     // a CSV heading
-	"scenarios/ceasefires/korea-1953.yaml":          "conference", // the Geneva Conference
+	"node/host/restore.go":                 "folder",     // the text of a stored move
+	"cmd/internal/cli/cmdline/habits.go":   "folder",     // a flag that users try
+	"scenarios/ceasefires/korea-1953.yaml": "conference", // the Geneva Conference
 }
 
 var (
