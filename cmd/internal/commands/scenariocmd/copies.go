@@ -26,7 +26,11 @@ type partyCopy struct {
 func copyFor(e *console.Env, c *cli.Context, run report.Run) (partyCopy, error) {
 	if !c.Bool("simulated") {
 		script := briefing.ScriptOnly(run.Scenario)
-		if err := briefing.CheckVotes(c.Context, run.Scenario, script, &run.Seed); err != nil {
+		err := briefing.CheckVotes(c.Context, run.Scenario, script, &run.Seed)
+		if _, isMisplaced := errors.AsType[*briefing.MisplacedVoteError](err); isMisplaced {
+			return partyCopy{}, console.Usagef("%v", err)
+		}
+		if err != nil {
 			return partyCopy{}, err
 		}
 		job := worker.Job{Scenario: script, Seed: &run.Seed, On: sim.Virtual}
