@@ -151,6 +151,7 @@ func TestTheOverviewAgreesWithTheJSONReport(t *testing.T) {
 			run := play(t, "several.yaml", []byte(grown.Several(seed)))
 			overview := lastOverview(new(filmOf(run)))
 			checkOverview(t, overview, jsonPlans(t, run))
+			overview, _, _ = strings.Cut(overview, " Adopted without ") // why tells that with each plan
 			if got := overviewOfWhy(t, run); got != overview {
 				t.Errorf("why begins with %q, and the page with %q", got, overview)
 			}
