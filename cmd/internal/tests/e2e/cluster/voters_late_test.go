@@ -1,4 +1,4 @@
-//go:build !short
+//go:build unix && !short
 
 package cluster
 
