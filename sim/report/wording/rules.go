@@ -30,7 +30,7 @@ func (w Words) compared(t terms.Test) string {
 }
 
 var comparisons = map[terms.Op]string{terms.OpIn: "%s", terms.OpNot: "not %s", terms.OpLess: "less than %s", terms.OpMore: "more than %s",
-	terms.OpAtMost: "at most %s", terms.OpAtLeast: "at least %s", terms.OpSet: "settled", terms.OpUnset: "left out"}
+	terms.OpAtMost: "at most %s", terms.OpAtLeast: "at least %s", terms.OpSet: "set to any value", terms.OpUnset: "left out"}
 
 // test writes a [terms.Test] as a clause: "“Who watches” is The UN or Harbour".
 func (w Words) test(t terms.Test) string {
@@ -69,6 +69,8 @@ func (w Words) BareLimit(tests []terms.Test) string {
 	for i, t := range tests {
 		if i > 0 && t.Term == tests[i-1].Term { // two bounds of one number
 			parts[len(parts)-1] += " and " + w.compared(t)
+		} else if t.Op == terms.OpSet {
+			parts = append(parts, "any value of "+w.Term(t.Term))
 		} else if w.AsksForFlag(t) {
 			parts = append(parts, w.Term(t.Term))
 		} else {
