@@ -178,7 +178,7 @@ script:
 		table := wording.WordsIn(base.Scenario).Contrast(contrast.Of(base, changed, plan))
 		table.Write(page, "", "AS WRITTEN", "CHANGED")
 		got := page.String()
-		if strings.Contains(got, "partition") || plan == "w-4" && !strings.Contains(got, "delayed by the lost disk") {
+		if strings.Contains(got, "partition") || plan == "w-4" && !strings.Contains(got, "kept out by the lost disk") {
 			t.Errorf("%s: want only the faults that made the wait begin:\n%s", plan, got)
 		}
 	}
