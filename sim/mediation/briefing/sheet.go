@@ -61,6 +61,9 @@ func Sheet(ctx context.Context, s *model.Scenario, o Options) (*Spreadsheet, err
 	if err != nil {
 		return nil, err
 	}
+	if !o.RoleSheet {
+		x.HideEnds()
+	}
 	if titles := x.RepeatedTitles(); len(titles) > 0 {
 		return nil, fmt.Errorf("%s names two things, which a spreadsheet could tell apart only by disclosing an id; "+
 			"change one of the two titles", text.Quoted(titles[0]))

@@ -196,7 +196,7 @@ func (b *binder) bindRange(a, old *Article) {
 }
 
 // keepEnds lets the sheet of one party widen a range only if a stretch or a draft lies beyond it.
-// A party's version has round ends, which say nothing.
+// The ends of a party's copy are open, or round if an earlier release wrote it.
 func (b *binder) keepEnds(a, old *Article) {
 	if !b.isOfOneParty() || old.Min <= a.Min && a.Max <= old.Max {
 		return
@@ -211,7 +211,9 @@ func (b *binder) keepEnds(a, old *Article) {
 	}
 	lowest.From, highest.To = max(lowest.From, old.Min), min(highest.To, old.Rows[len(old.Rows)-1].To)
 	a.Min, a.Max = lowest.From, highest.To
-	b.Notes = append(b.Notes, fmt.Sprintf("%s still ranges from %s to %s. To widen it, change the scenario.", a.name(), old.Min, old.Max))
+	if !a.hadOpenEnds {
+		b.Notes = append(b.Notes, fmt.Sprintf("%s still ranges from %s to %s. To widen it, change the scenario.", a.name(), old.Min, old.Max))
+	}
 }
 
 // takeStep gives a range without a step a finer one. What lay beyond 50 then begins at 50.1, and not at 51.
@@ -237,8 +239,19 @@ func (b *binder) refine(a, old *Article) {
 				o := first(b.old.Parties, func(o *Party) bool { return !Renamed(o.Name, p.Name) })
 				return o != nil && !reflect.DeepEqual(o.Cells[old][j-1], o.Cells[old][j])
 			}
-			if at := old.Rows[j].From; a.Rows[i-1].To < at && at < a.Rows[i].From && slices.ContainsFunc(b.Parties, changes) {
+			at := old.Rows[j].From
+			if !old.isRange() {
+				at = old.Rows[j].low.Quantity
+			}
+			if a.Rows[i-1].To < at && at < a.Rows[i].From && slices.ContainsFunc(b.Parties, changes) {
 				a.Rows[i].From = at
+			}
+		}
+		for _, p := range b.Parties {
+			for _, e := range edgesOf(p.Cells[a]) { // "max 2" refuses 2.5 too
+				if limit := (bound{op: e.op, n: e.n}); limit.holds(a.Rows[i-1].To) != limit.holds(a.Rows[i].From) {
+					a.Rows[i].From = old.turningPoint(limit)
+				}
 			}
 		}
 		a.Rows[i-1].To = a.Rows[i].From - old.Step

@@ -114,11 +114,7 @@ func (x *partyReader) numbersOf(a *Article, row int) func(string) (terms.Number,
 // apply marks the rows that a bound is about. Without a word, the party refuses what lies beyond it.
 func (x *partyReader) apply(a *Article, b bound) {
 	if b.n >= a.Min && b.n <= a.Max {
-		at := b.n - (b.n-a.Min)%a.Step
-		if b.holds(at) != b.holds(at+a.Step) {
-			at += a.Step
-		}
-		x.cut(a, at)
+		x.cut(a, a.turningPoint(b))
 	}
 	cells, marked := x.p.Cells[a], false
 	if b.needs && slices.ContainsFunc(cells, func(c Cell) bool { return c.Needs != 0 }) {
@@ -148,6 +144,15 @@ func (x *partyReader) apply(a *Article, b bound) {
 	case !marked:
 		x.noteCell(b.row, x.column, "it treats all values from %s to %s alike, so nothing is recorded.", a.Min, a.Max)
 	}
+}
+
+// turningPoint returns the first number of a range on the upper side of a bound.
+func (a *Article) turningPoint(b bound) terms.Number {
+	at := b.n - distanceAbove(b.n, a.Min, a.Step)
+	if b.holds(at) != b.holds(at+a.Step) {
+		at += a.Step
+	}
+	return at
 }
 
 // isolate gives a number of a range a row of its own, and returns that.

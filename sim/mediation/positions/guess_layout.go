@@ -180,7 +180,7 @@ func (x *guesser) hasWalkAways(titles, values *Column) bool {
 // hasRowsOfValues looks for what only the layout of values has: articles with several rows, a draft's x, or ranges.
 func (x *guesser) hasRowsOfValues(titles, values *Column, others []*Column) bool {
 	isStretch := func(word string) bool {
-		stretch, _ := x.stretch(word)
+		stretch, _ := x.rowStretch(word)
 		return stretch != nil
 	}
 	hasLimits := func(c *Column) bool {

@@ -65,8 +65,8 @@ func (x *guesser) valueRows() (rows []valueRow) {
 			continue
 		}
 		row := valueRow{at: i, article: title}
-		if strings.ContainsFunc(label, unicode.IsDigit) {
-			row.stretch, _ = cmp.Or(x.habit, bothThousands).stretch(label)
+		if strings.ContainsFunc(label, unicode.IsDigit) || openRow().MatchString(label) {
+			row.stretch, _ = cmp.Or(x.habit, bothThousands).rowStretch(label)
 		}
 		rows, ranges[title] = append(rows, row), ranges[title] || row.stretch != nil
 	}

@@ -72,17 +72,18 @@ type Sheet struct {
 
 // Article is a term, and its rows.
 type Article struct {
-	terms.Term // with Title, Kind and, for a range, Min, Max, Step and Unit
-	Rows       []Row
-	stepless   bool            // the scenario has no step, so Step is the finest that its numbers need
-	sheetStep  terms.Number    // the step as the sheet has it, if the scenario has given it a finer one
-	labels     map[string]bool // see hasLabel
-	number     string          // from a column such as "No."
-	edges      []edge          // the bounds that the scenario names: see takeStep
-	values     wordValues
-	sheetRows  []int // the rows of the table from which it was read
-	isMarked   bool  // it is a row of marks for and against
-	withheld   *bool // nil unless its title has a word for remarks
+	terms.Term  // with Title, Kind and, for a range, Min, Max, Step and Unit
+	Rows        []Row
+	stepless    bool            // the scenario has no step, so Step is the finest that its numbers need
+	hadOpenEnds bool            // the sheet gives the range no ends
+	sheetStep   terms.Number    // the step as the sheet has it, if the scenario has given it a finer one
+	labels      map[string]bool // see hasLabel
+	number      string          // from a column such as "No."
+	edges       []edge          // the bounds that the scenario names: see takeStep
+	values      wordValues
+	sheetRows   []int // the rows of the table from which it was read
+	isMarked    bool  // it is a row of marks for and against
+	withheld    *bool // nil unless its title has a word for remarks
 }
 
 // edge is a comparison with which a limit begins or ends, such as "> 50".

@@ -156,31 +156,38 @@ func (x *wordReader) figuresOf(row []*position, old *Article, scaled bool) *rang
 // the private mark "(red line)" must not decide that, because all parties read the result.
 func (x *wordReader) keepsWords(p *position, f figure) bool {
 	isProposedBound := f.bounds != nil && f.bounds[0].word == "" && x.isTabled(p.holder)
-	return isProposedBound || !p.isLimit() && !p.asksFor(f)
+	return isProposedBound || !p.isLimit() && !x.asksFor(p, f)
 }
 
 // span gives the article a range that reaches beyond all numbers of the row, so that each bound tells some apart.
 // The scenario gets no step, which would tell a party how fine the others' secret numbers are.
 func (r *rangeRow) span(a *Article, old *Article) {
 	var numbers []terms.Value
-	low, high := terms.Number(0), terms.Number(0)
 	for _, f := range r.of {
 		for _, b := range append(slices.Clip(f.bounds), bound{n: f.n}) {
-			numbers, low, high = append(numbers, terms.Quantity(b.n)), min(low, b.n), max(high, b.n)
+			numbers = append(numbers, terms.Quantity(b.n))
 		}
 	}
 	a.Kind, a.Unit, a.Step, a.stepless = terms.KindQuantity, r.unit, grainOf(numbers), old == nil || old.stepless
-	a.Max = roundAbove(high)
-	if r.unit == "%" && high <= 100*terms.One {
-		a.Max = 100 * terms.One
-	}
-	if low < 0 {
-		a.Min = -roundAbove(-low)
-	}
+	a.Min, a.Max = roundEnds(numbers, r.unit)
 	if old != nil {
 		a.adopt(old, numbers)
 	}
 	a.Rows = []Row{{From: a.Min, To: a.Max - (a.Max-a.Min)%a.Step, at: a.Rows[0].at}}
+}
+
+// roundEnds returns the ends of a range that has 0, and reaches beyond all numbers.
+func roundEnds(numbers []terms.Value, unit string) (low, high terms.Number) {
+	for _, v := range numbers {
+		low, high = min(low, v.Quantity), max(high, v.Quantity)
+	}
+	if low < 0 {
+		low = -roundAbove(-low)
+	}
+	if unit == "%" && high <= 100*terms.One {
+		return low, 100 * terms.One
+	}
+	return low, roundAbove(high)
 }
 
 // adopt gives a range the ends and the step of the scenario, as far as its numbers allow.
@@ -201,9 +208,8 @@ func (a *Article) adopt(old *Article, numbers []terms.Value) {
 
 // roundAbove returns the next power of ten, or as much as a scenario can hold.
 func roundAbove(n terms.Number) terms.Number {
-	const largest = 1_000_000_000_000 * terms.One
 	round := 10 * terms.One
-	for round <= n && round < largest {
+	for round <= n && round < farEnd {
 		round *= 10
 	}
 	return max(round, n)
@@ -213,13 +219,13 @@ func roundAbove(n terms.Number) terms.Number {
 func (a *Article) has(n terms.Number) bool { return a.Min <= n && n <= a.Max && (n-a.Min)%a.Step == 0 }
 
 // asksFor reports whether a figure gives the holder's text its number. "At least 50" gives the 50 to what is only
-// assumed of a party, or is its limit. A paper must not be quoted with other words than its own.
-func (p *position) asksFor(f figure) bool {
+// assumed of a party, or is its limit. A proposal must not be quoted with other words than its own, whatever its private mark.
+func (x *wordReader) asksFor(p *position, f figure) bool {
 	if f.bounds == nil {
 		return true
 	}
 	hasItsNumber := len(f.bounds) == 1 && f.bounds[0].word == "" && f.bounds[0].isInclusive()
-	return hasItsNumber && (p.draft.isAssumed || p.isLimit())
+	return hasItsNumber && (p.draft.isAssumed || p.isLimit() && !x.isTabled(p.holder))
 }
 
 // readAsked reads a position.
@@ -231,7 +237,7 @@ func (x *wordReader) readAsked(a *Article, r *rangeRow, p *position) {
 	case !isFigure:
 		x.quote(a, nil, p.row, p.column, "it does not match the number format of its row, so it is not read.")
 		return
-	case !p.asksFor(f):
+	case !x.asksFor(p, f):
 		return
 	}
 	if p.conditions != nil {
@@ -247,7 +253,7 @@ func (x *wordReader) readRangeLimits(a *Article, r *rangeRow, p *position) {
 	var limits []bound
 	switch {
 	case !isFigure, !p.isLimit() && f.bounds == nil:
-	case !p.isLimit() && !p.asksFor(f):
+	case !p.isLimit() && !x.asksFor(p, f):
 		x.quote(a, party, p.row, p.column, "it is not read, because its row is a range. Write one number.")
 	case !p.isLimit():
 		x.quote(a, party, p.row, p.column, "only its number was read, as the requested value. "+
@@ -258,6 +264,10 @@ func (x *wordReader) readRangeLimits(a *Article, r *rangeRow, p *position) {
 		x.quote(a, party, p.row, p.column, twoSides(f.written))
 	default:
 		limits = x.applyFigure(a, party, p.row, p.column, f, p.need)
+		if f.bounds[0].word == "" && x.isTabled(p.holder) {
+			x.quote(a, party, p.row, p.column, "only its red line was read, because its row is a range. "+
+				"Write one number for the plan, and the bound in a column of red lines.")
+		}
 	}
 	asked, asks := p.draft.Choices[a]
 	for _, l := range slices.Backward(x.limitCells(p)) { // red lines before fallbacks

@@ -9,7 +9,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 )
 
-// A party's copy shows each number as a round range without a step. This file puts such a range back on the
+// A party's copy shows each number as a range without ends or a step. This file puts such a range back on the
 // scale of its scenario.
 
 // isOfOneParty reports whether the sheet can be a party's copy.
@@ -35,14 +35,14 @@ func (b *binder) restoreScale(a, old *Article) bool {
 	if old.stepless || !hasNoStep || slices.ContainsFunc(b.Drafts, isOffScale) {
 		return false
 	}
+	if a.Step > old.Step {
+		b.refine(a, old)
+	}
 	if !old.isRange() {
 		b.restoreList(a, old)
 		return true
 	}
-	if a.Step > old.Step {
-		b.refine(a, old)
-	}
-	below := func(n terms.Number) terms.Number { return n - ((n-old.Min)%old.Step+old.Step)%old.Step }
+	below := func(n terms.Number) terms.Number { return n - distanceAbove(n, old.Min, old.Step) }
 	var rows []Row
 	var from []int
 	for i, row := range a.Rows {

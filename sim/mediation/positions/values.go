@@ -145,7 +145,7 @@ func (r *reader) noteSingleValue(a *Article) {
 // looksLikeRange reports whether a value such as "2025-2026" would be read as a range if it stood alone.
 // An export quotes such a value.
 func looksLikeRange(label string) bool {
-	s, err := bothThousands.stretch(label)
+	s, err := bothThousands.rowStretch(label)
 	return s != nil || err != nil
 }
 
@@ -196,7 +196,7 @@ func (r *reader) readRange(a *Article, ticked []*Column, old *Article) bool {
 		r.noteCell(x.Rows[0].at, r.value,
 			"the numbers of %s were read in thousands, up to %s, because otherwise they do not form a range.", a.name(), x.Max)
 	}
-	a.Term, a.Rows = x.Term, x.Rows
+	a.Term, a.Rows, a.hadOpenEnds = x.Term, x.Rows, x.hadOpenEnds
 	return true
 }
 
@@ -220,8 +220,8 @@ func (r *reader) rangeOf(a *Article, h habit, old *Article) *reading {
 		}
 	}
 	for i, row := range x.Rows {
-		s, err := h.stretch(row.Label)
-		x.stretched = x.stretched || s != nil || err != nil
+		s, err := h.rowStretch(row.Label)
+		x.stretched = x.stretched || (s != nil || err != nil) && !openRow().MatchString(row.Label)
 		op, _ := scenarios.SplitComparison(row.Label)
 		if number, unit := cutUnit(row.Label); s == nil && err == nil && number != "" && op == terms.OpIn {
 			s = &Stretch{Unit: unit}
@@ -244,11 +244,15 @@ func (r *reader) rangeOf(a *Article, h habit, old *Article) *reading {
 			x.Rows[i].From, x.Rows[i].To, x.Unit, x.Step = s.From, s.To, cmp.Or(x.Unit, s.Unit), cmp.Or(x.Step, s.Step)
 		}
 	}
+	slices.SortStableFunc(x.Rows, func(a, b Row) int { return cmp.Compare(a.From, b.From) })
+	if x.wrong == nil && slices.ContainsFunc(x.Rows, Row.isOpen) { // among other words, "any number" is a word
+		x.stretched = true
+		r.closeEnds(&x.Article, old)
+	}
 	if !x.stretched && old != nil {
 		x.Step = old.Step
 	}
 	x.Step = cmp.Or(x.Step, terms.One)
-	slices.SortStableFunc(x.Rows, func(a, b Row) int { return cmp.Compare(a.From, b.From) })
 	for i, row := range x.Rows {
 		switch {
 		case x.wrong != nil:
