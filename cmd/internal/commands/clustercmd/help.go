@@ -88,8 +88,8 @@ STATE is leader, follower, candidate or one of these:
   down      not responding
   cut-off   running, but network faults keep it from reaching a quorum
   unknown   its API address is not known yet, or it rejects your certificate
-  waiting   cannot vote in Raft until the cluster is created and the node
-            has received the record
+  waiting   has not received the record yet, or may have forgotten a write
+            and has not caught up; also before the cluster is created
   forked    its record differs from the other nodes' (*)
   unsaved   its data file was deleted while it was running (*)
   outdated  cannot read the latest moves; upgrade Parley on this node

@@ -44,7 +44,8 @@ A capital's inputs need a policy in the file; they don't move scripted votes.
 You can replace the capital with a group, or omit it, as in
 replies_in=6h..3d. Each capital with that setting then gets its own value.
 The same goes for the plan, as in window=1d,2d,5d. A range of windows has
-only whole days if both its ends are whole days, and otherwise every minute.
+only whole days if both its ends are whole days. Otherwise it has every
+minute, or every second if an end is not a whole minute.
 
 Without --vary, only the seed varies. It also varies if the file has random
 times, bargaining, lossy links or an expectation about Raft. Otherwise every
@@ -56,8 +57,8 @@ range.
 Faults need nodes, so leave out --direct to vary them. A rate of 0.5/d means
 one fault every two days on average. Without "for", each fault is repaired
 after 1h to 1d, unlike a fault in a script. For short faults, use seconds, as
-in crashes=2/min for 1s..5s. Random crashes and cuts skip any node or link
-that already has a fault in the script.
+in crashes=2/min for 1s..5s, with a short horizon. Random crashes and cuts
+skip any node or link that already has a fault in the script.
 
 Varying rule or veto skips the file's expectations. If a capital loses its
 veto that way, its scripted veto counts as an objection. If you vary the
