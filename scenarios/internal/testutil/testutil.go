@@ -8,7 +8,6 @@ import (
 	"math/rand/v2"
 	"reflect"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -47,7 +46,6 @@ func MeaningOf(t *testing.T, text string) string {
 		t.Fatalf("%v\nin\n%s", err, text)
 	}
 	s.Warnings = nil
-	slices.SortFunc(s.Plans, func(a, b model.Plan) int { return strings.Compare(a.ID, b.ID) })
 	b, err := json.Marshal(s)
 	if err != nil {
 		t.Fatal(err)

@@ -29,11 +29,15 @@ func commentedTalks(r *rand.Rand) []passage {
 		text := pick(r, "{"+strings.Join(keys, ",  ")+"}"+comment, strings.Join(keys, comment+"\n    "))
 		script = append(script, passage{text: "  # above" + comment + "\n"}, passage{topic, "  - " + text + "\n", rounds})
 	}
+	hasPlansKey := r.IntN(3) > 0
 	for _, i := range r.Perm(4) {
 		id, rounds := []string{"aid", "truce", "swap", "accord"}[i], []int{3, 1, pick(r, 1, 2), 1}[i]
-		if r.IntN(3) == 0 {
+		switch layout := r.IntN(3); {
+		case !hasPlansKey && layout == 0:
+			step(id, rounds, "propose: "+id, "by: a")
+		case !hasPlansKey || layout == 0:
 			step(id, rounds, "propose: "+id, "title: 'The "+id+"'", "terms: {zone: 20 km}", "by: a")
-		} else {
+		default:
 			layout := pick(r, "  ID: {title: 'The ID',  terms: {zone: 20 km}} # on ID\n",
 				"  ID: # on ID\n    title: The ID\n    terms:\n      # from a letter on ID\n      zone: 30 km # ID is not confirmed\n")
 			plans = append(plans, passage{text: "\n  # above " + id + "\n"}, passage{topic: id, text: strings.ReplaceAll(layout, "ID", id)})
@@ -46,6 +50,34 @@ func commentedTalks(r *rand.Rand) []passage {
 		plans = nil
 	}
 	return slices.Concat([]passage{{text: "# Talks\nformat: 2\ncapitals: [a, b, c] # all three\n"}}, plans, script)
+}
+
+// plansToWriteOut returns the topics of the plans that must go under "plans" if a step is removed.
+// The plan of a removed proposal does, then those without terms do, and none may overtake an earlier plan.
+func plansToWriteOut(passages []passage, removed passage) (topics []string) {
+	if !strings.Contains(removed.text, "propose:") {
+		return nil
+	}
+	hasPlansKey := strings.HasPrefix(passages[1].text, "plans:")
+	var inProposals []string
+	for _, p := range passages {
+		hasTerms := strings.Contains(p.text, "terms:")
+		if !strings.Contains(p.text, "propose:") || hasPlansKey && !hasTerms {
+			continue
+		}
+		inProposals = append(inProposals, p.topic)
+		if p == removed || !hasTerms {
+			topics = inProposals
+		}
+	}
+	return topics
+}
+
+func planIDs(t *testing.T, text string) (ids []string) {
+	for _, plan := range parsed(t, []byte(text)).Plans {
+		ids = append(ids, plan.ID)
+	}
+	return ids
 }
 
 func TestAGestureChangesOnlyTheLinesOfWhatItEdits(t *testing.T) {
@@ -74,9 +106,17 @@ func TestAGestureChangesOnlyTheLinesOfWhatItEdits(t *testing.T) {
 		if after == before {
 			t.Fatalf("seed %d: %v changes nothing", seed, gesture)
 		}
+		if got, want := planIDs(t, after), planIDs(t, before); !slices.Equal(got, want) {
+			t.Fatalf("seed %d: %v gives the plans %v, want %v\nbefore:\n%s\nafter:\n%s", seed, gesture, got, want, before, after)
+		}
+		var writtenOut []string
+		if gesture["do"] == "remove" {
+			writtenOut = plansToWriteOut(passages, edited)
+		}
 		rest := after
 		for _, p := range passages {
-			if p == edited || isProposal && p.topic == edited.topic {
+			losesItsPlan := strings.Contains(p.text, "propose:") && slices.Contains(writtenOut, p.topic)
+			if p == edited || isProposal && p.topic == edited.topic || losesItsPlan {
 				continue
 			}
 			var isKept bool
