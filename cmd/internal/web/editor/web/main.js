@@ -115,7 +115,7 @@ class Workbench {
         this.changed();
       } });
     this.stage = new Stage((question) => this.engine.ask("stage", question),
-      inBrowser((question) => this.engine.ask("progress", question)), true);
+      inBrowser((question) => this.engine.ask("progress", question)), true, this.isOnWebSite);
     this.stage.puzzles.list.exercises = {
       hasWork: () => !this.opening.file && begunIn(this.kept.exercises).length > 0,
       open: () => {
@@ -634,9 +634,13 @@ class Workbench {
     this.notices.say(`Downloaded ${this.fileName}. ${HOLDS_ALL}`);
   }
 
+  /** isOnWebSite says whether the page's address is of use to others. */
+  get isOnWebSite() {
+    return location.protocol !== "file:" && !this.opening.file;
+  }
+
   async share() {
-    // A link is of use to others only if the page comes from a web site.
-    const far = location.protocol !== "file:" && !this.opening.file;
+    const far = this.isOnWebSite;
     const link = far ? await linkTo(this.editor.text) : "";
     const noLink = far ? await fileIn(new URL(link).hash).then(() => "", () => "This file is too large for a link. Send the file itself.")
       : "This page is on your own computer, so a link would not work for anyone else. Send the file instead.";
@@ -736,7 +740,7 @@ function typing(target) {
 watchPresses();
 const opening = JSON.parse(document.getElementById("data").textContent);
 const workbench = opening.onlyStage ? null : new Workbench(opening);
-const stage = workbench?.stage ?? new Stage(askServer, (question) => askServer(question, "progress"), false);
+const stage = workbench?.stage ?? new Stage(askServer, (question) => askServer(question, "progress"), false, false);
 stage.followAddress();
 document.documentElement.dataset.ready = "yes";
 export { fileIn, linkTo, stage, workbench };

@@ -194,14 +194,21 @@ func TestOnlyOwnClicksChangeProgress(t *testing.T) {
 	})
 }
 
+// The addresses of `parley stage` and `parley edit` have a secret, which a link must not pass on.
 func TestCopyLink(t *testing.T) {
-	p := openPuzzles(t, t.TempDir(), false)
-	browser.Eval[int](p, `(navigator.clipboard.writeText = async (text) => { window.copied = text; }, 0)`)
-	for _, address := range []string{"p-elect.9.t2n7", "split.17.n17", "free3-without-vote.1.t1"} {
-		link := browser.Eval[string](p, fmt.Sprintf(`visit(%q).then(() => parley.stage.turns)
-			.then(() => (document.querySelector(".stage .copy-link").click(), copied))`, address))
-		if got, err := live.AddressIn(link); got != address || err != nil {
-			t.Errorf("the link %q opens %q, %v; want %q", link, got, err, address)
+	editor, _ := openEditor(t, nil, 1366, 768, false)
+	browser.Eval[string](editor, solver)
+	for _, p := range []*browser.Tab{editor, openPuzzles(t, t.TempDir(), false)} {
+		browser.Eval[int](p, `(navigator.clipboard.writeText = async (text) => { window.copied = text; }, 0)`)
+		for _, address := range []string{"p-elect.9.t2n7", "split.17.n17", "free3-without-vote.1.t1"} {
+			link := browser.Eval[string](p, fmt.Sprintf(`visit(%q).then(() => parley.stage.turns)
+				.then(() => (document.querySelector(".stage .copy-link").click(), copied))`, address))
+			if want := "parley.html#stage=" + address; link != want {
+				t.Errorf("the link is %q, want %q", link, want)
+			}
+			if got, err := live.AddressIn(link); got != address || err != nil {
+				t.Errorf("the link %q opens %q, %v; want %q", link, got, err, address)
+			}
 		}
 	}
 }

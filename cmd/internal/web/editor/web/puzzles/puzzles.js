@@ -61,7 +61,7 @@ export class Puzzles {
 
     this.heading = h("h1", {}, "Raft puzzles");
     this.links = h("nav", { "aria-label": "Puzzles" });
-    this.copy = copyLinkButton();
+    this.copy = copyLinkButton(addressBar);
     this.alert = h("p.puzzle-alert", { role: "alert" });
     this.board = h("main.puzzle-board", {},
       this.goal.el, this.nodes.el, this.nodes.logs, this.card.el, this.messages.el, this.question.el);

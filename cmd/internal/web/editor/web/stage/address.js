@@ -14,13 +14,20 @@ export function addressIn(fragment) {
 
 /** AddressBar writes the page's address. */
 export class AddressBar {
-  constructor() {
+  /** @param {boolean} isOnWebSite whether other people can open the page at its address */
+  constructor(isOnWebSite) {
+    this.isOnWebSite = isOnWebSite;
     this.retry = 0;
     this.needsEntry = false;
     window.addEventListener("hashchange", () => { // the reader has gone elsewhere
       clearTimeout(this.retry);
       this.needsEntry = false;
     });
+  }
+
+  /** link is the address to send to others. It leaves out a local server's secret and a local file's folder. */
+  get link() {
+    return this.isOnWebSite ? location.href : `parley.html${location.hash}`;
   }
 
   /**

@@ -22,13 +22,16 @@ export function button(classes, words, onclick, props) {
   return h(`button.btn${classes}`, { type: "button", onclick, ...props }, words);
 }
 
-/** copyLinkButton returns a button that copies the page's address, which names the moment that is shown. */
-export function copyLinkButton() {
+/**
+ * copyLinkButton returns a button that copies a link to the moment that is shown.
+ * @param {import("./address.js").AddressBar} addressBar
+ */
+export function copyLinkButton(addressBar) {
   const words = "Copy link";
   const el = button(".copy-link", words, async () => {
-    const isCopied = await navigator.clipboard?.writeText(location.href).then(() => true, () => false);
+    const isCopied = await navigator.clipboard?.writeText(addressBar.link).then(() => true, () => false);
     if (!isCopied) {
-      prompt("Copy this link:", location.href); // a page from an http address has no clipboard
+      prompt("Copy this link:", addressBar.link); // a page from an http address has no clipboard
       return;
     }
     setText(el, "Copied");

@@ -59,15 +59,16 @@ export class Stage {
    * @param {(question: object) => Promise<Answer>} ask
    * @param {import("../puzzles/types.js").Merge} merge stores the progress in the puzzles
    * @param {boolean} canLeave whether there is a workbench behind the stage
+   * @param {boolean} isOnWebSite whether other people can open the page at its address
    */
-  constructor(ask, merge, canLeave) {
+  constructor(ask, merge, canLeave, isOnWebSite) {
     this.ask = ask;
     this.canLeave = canLeave;
     this.isOpen = false;
     this.id = ""; // of the nodes in the engine
     this.scene = ""; // the first part of the address
     this.clicks = ""; // its last part
-    this.addressBar = new AddressBar();
+    this.addressBar = new AddressBar(isOnWebSite);
     /** @type {Frame[]} */
     this.frames = [];
     this.at = 0; // the frame that is shown
@@ -108,7 +109,7 @@ export class Stage {
     this.el = h("div.stage", {},
       h("header.bar", {}, brand(), h("h1", {}, "Raft visualizer"), h("span.gap"),
         h("label", {}, "Scene", this.scenes), h("label", {}, "Nodes", this.size), h("label", {}, "Rules", this.rules),
-        button("", "Start again", () => this.beginFree()), h("a.btn", { href: LIST }, "Puzzles"), copyLinkButton()),
+        button("", "Start again", () => this.beginFree()), h("a.btn", { href: LIST }, "Puzzles"), copyLinkButton(this.addressBar)),
       h("main", {},
         h("section.card.stage-net", { "aria-label": "The nodes" }, this.rule.el, this.timers.el, this.picture,
           h("div.stage-presses", {}, h("p", {}, this.owner, this.state, h("span", {}, "Click a node, link or arrow.")),
