@@ -1,10 +1,15 @@
 package web_test
 
 import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/parley-sim/parley/cmd/internal/tests/browser"
+	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
 // TestAnUndoneChangeLeavesTheRunUpToDate takes back changes whose run was never shown.
@@ -67,5 +72,84 @@ script:
 	click(p, ".change .btn")
 	if got := browser.Eval[string](p, `parley.workbench.editor.text`); got != load {
 		t.Errorf("one Undo gives\n%s", got)
+	}
+}
+
+// commentedRepeats returns a file with comments, repeated steps, and plans under "plans" and in proposals.
+func commentedRepeats(r *rand.Rand) string {
+	text := `# Talks in Genève 🕊
+format: 2
+capitals: [a, b, c] # all three
+terms:
+  zone: {quantity: 0..100, unit: km}
+plans:
+  truce: # the first draft
+    terms:
+      zone: 30 km # not confirmed
+script:
+`
+	proposals := []string{"truce", "aid; terms: {zone: 20 km}; repeat: 3; every: 10min", "swap; terms: {zone: 10 km}"}
+	var steps []string
+	for _, i := range r.Perm(len(proposals)) {
+		steps = append(steps, "propose: "+proposals[i]+"; by: everyone")
+	}
+	for i, step := range append(steps, "crash: c; for: 2min; repeat: 2; every: 10min") {
+		keys := fmt.Sprintf("at: %dh; %s", i+1, step)
+		layouts := []string{"{" + strings.ReplaceAll(keys, ";", ", ") + "} # beside", strings.ReplaceAll(keys, ";", " # beside\n   ")}
+		text += "\n  # above\n  - " + layouts[r.IntN(len(layouts))] + "\n"
+	}
+	return text
+}
+
+// randomEdit returns a script that starts a gesture on a step of Run, or an edit of the board.
+func randomEdit(r *rand.Rand, number int) string {
+	step := r.IntN(4) // there are so many even after three removals
+	edits := []string{
+		fmt.Sprintf(`whatIf.commit({do: "move", step: %d, at: whatIf.played.steps[%[1]d].at + 60})`, step),
+		fmt.Sprintf(`whatIf.commit({do: "remove", step: %d})`, step),
+		fmt.Sprintf(`workbench.edit({plan: %q, set: {zone: "%d km"}})`, []string{"truce", "aid-2", "swap"}[r.IntN(3)], 40+number),
+		fmt.Sprintf(`workbench.edit({fault: "crash", capitals: ["b"], at: %d})`, 30000+number),
+	}
+	return edits[r.IntN(len(edits))]
+}
+
+func TestUndoRestoresTheTextBeforeEachEdit(t *testing.T) {
+	original := strings.ReplaceAll(commentedRepeats(rand.New(rand.NewPCG(0, 1))), "\n", "\r\n")
+	p, file := openRun(t, original)
+	textAfter := func(script string) string {
+		return browser.Eval[string](p, `(async ({workbench}, {editor, whatIf}) => {
+			await `+script+`;
+			await workbench.written();
+			return editor.text;
+		})(parley, parley.workbench)`)
+	}
+	const isSaved = `parley.workbench.store.state.startsWith("saved")`
+	for _, seed := range depth.Seeds[uint64](5) {
+		r := rand.New(rand.NewPCG(seed, 0))
+		edits := []string{fmt.Sprintf(`editor.replace(%q)`, commentedRepeats(r))} // all seeds share one page, which saves time
+		for number := range 4 {
+			edits = append(edits, randomEdit(r, number))
+		}
+		var before []string
+		for _, edit := range edits {
+			text := textAfter("0")
+			if textAfter(edit) == text {
+				t.Fatalf("seed %d: %s changes nothing in\n%s", seed, edit, text)
+			}
+			before = append(before, text)
+			p.Await(isSettled)
+		}
+		if seed == 0 { // so that the file has to be written back
+			p.Await(isSaved)
+		}
+		for i, want := range slices.Backward(before) {
+			if got := textAfter(`workbench.undo()`); got != want {
+				t.Fatalf("seed %d: undoing %s gives\n%s\nwant\n%s", seed, edits[i], got, want)
+			}
+		}
+	}
+	p.Await(isSaved)
+	if got, err := os.ReadFile(file); string(got) != original {
+		t.Errorf("the file is %q (error: %v), want %q", got, err, original)
 	}
 }
