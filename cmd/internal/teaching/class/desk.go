@@ -252,7 +252,7 @@ func (c *Class) deskState() any {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	s := &DeskState{Overview: c.overview(), Addresses: c.addresses(), Network: c.options.Network || c.url != nil, Waiting: c.state.peopleAt(place{}),
-		News: slices.Clone(c.state.News), NotesOn: c.state.NotesOn, Messages: c.state.Messages}
+		News: slices.Clone(c.state.News), NotesOn: c.state.NotesOn, Messages: c.state.Messages, Ended: c.state.Ended}
 	if c.options.Network && c.url == nil && s.Clock.Phase == Lobby && s.People == 0 && c.now().Sub(c.state.Since).Minutes() >= 1 {
 		s.Hint = "Nobody has joined yet. Many school networks isolate devices, so phones may be unable to reach this laptop. " +
 			"Start a hotspot on this laptop or on a phone, and connect all devices to it. " +

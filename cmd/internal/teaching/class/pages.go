@@ -167,6 +167,7 @@ type DeskState struct {
 	Overview
 	Addresses []string   `json:"addresses"`      // all addresses at which students can join
 	Network   bool       `json:"network"`        // phones can join
+	Ended     bool       `json:"ended"`          // the lecturer has ended the class, so its clock is of no use
 	Hint      string     `json:"hint,omitempty"` // what to do if nobody can join
 	Rooms     []DeskRoom `json:"rooms"`
 	Waiting   []string   `json:"waiting"`          // the people without a seat

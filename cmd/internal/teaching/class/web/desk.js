@@ -22,6 +22,8 @@ class Desk {
     this.text = new Part(h("div"), (text) => text && drawText(text));
     this.clock = new Clock();
     this.times = new Part(h("div.pair"), (phase) => this.drawTimes(phase));
+    this.time = h("section.card.time", {}, h("span.sub", {}, "left to talk"), this.clock.el, this.times.el);
+    this.ended = h("section.card", { hidden: true }, h("h2", {}, "The class has ended"));
     this.needs = new Part(h("div", { "aria-live": "polite" }), (needs) => needs && h("section.card.stop", {}, h("h2", {}, needs.title), h("p", {}, needs.text),
       h("div.pair", {}, needs.actions.map((action) => this.button(action.label, () => this.help(needs.room, action))))));
     this.waiting = new Part(h("div", { "aria-live": "polite" }), ({ names, places }) => names.length > 0 && h("section.card.column", {}, h("h2", {}, "Waiting for a seat"),
@@ -38,7 +40,7 @@ class Desk {
     put(document.body, h("header.bar", {}, h("span.brand", {}, "Parley"), this.title, h("span.gap"), this.where.el, this.button("QR code", () => this.openCode()),
       h("a.btn", { href: "wall", target: "wall" }, "Projector view"), h("button.btn.main", { type: "button", onclick: () => this.end() }, "End and discuss")),
     h("main", {}, this.offline, this.notice, this.table, this.doors.el, this.text.el),
-    h("aside", { "aria-label": "Clock, help and news" }, h("section.card.time", {}, h("span.sub", {}, "left to talk"), this.clock.el, this.times.el), this.claims.el, this.needs.el, this.waiting.el, this.hint.el, this.news.el, this.machines.el, this.messages.el));
+    h("aside", { "aria-label": "Clock, help and news" }, this.time, this.ended, this.claims.el, this.needs.el, this.waiting.el, this.hint.el, this.news.el, this.machines.el, this.messages.el));
   }
 
   button(words, press) {
@@ -53,6 +55,8 @@ class Desk {
     this.where.show({ network, code, address });
     this.clock.show(clock);
     this.times.show(clock.phase);
+    this.time.hidden = state.ended;
+    this.ended.hidden = !state.ended;
     const scored = rooms.some((room) => room.seats.some((seat) => typeof seat.points === "number"));
     this.heads.show(["Room", "Seat", people === 1 ? "1 student" : `${people} students`, "Vote", scored ? "Worth to them" : "", "Since"]);
     for (const { machines, lines, text, notes, stuck, ...room } of rooms) {

@@ -438,6 +438,8 @@ func TestDesk(t *testing.T) {
 	if got, want := awaitOneRequest(t, s, "/desk/fault"), `{"room":1,"do":"crash","capitals":["south"]}`; got != want {
 		t.Errorf("the request that crashes South's node is %s, want %s", got, want)
 	}
+	s.change("desk", func(state object) { state["ended"] = true })
+	p.Await(`((text) => text.includes("The class has ended") && !text.includes("left to talk"))(document.querySelector("aside").innerText)`)
 }
 
 // TestSavedDiscussion checks that the saved page for the discussion works without a server.
