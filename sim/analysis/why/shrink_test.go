@@ -109,6 +109,32 @@ func TestASmallCaseFailsLikeItsFileAndNeedsEachFault(t *testing.T) {
 	}
 }
 
+func TestRaftHasTheLastWordOnWhichFaultsAreNeeded(t *testing.T) {
+	const text = `format: 2
+capitals: {a: {policy: consent}, b: {policy: consent}, c: {policy: consent}}
+procedure: {rule: {yes: 1}, window: 2d}
+script:
+  - {at: 1d, crash: b, for: 9d}
+  - {at: 2d, crash: c, for: 9d}
+  - {at: 3d, propose: truce, by: a, retry: false}
+expect: [{plan: truce, outcome: adopted}]
+`
+	base := playText(t, text)
+	crashOfB := base.Scenario.Script[0]
+	// The model needs both crashes. This Raft always loses b, so it needs only the second.
+	small, err := why.Shrink(t.Context(), []byte(text), base, func(ctx context.Context, s *model.Scenario, _ bool) (*sim.Report, error) {
+		weaker := *s
+		crashesB := func(x model.Step) bool { return isBreaking(x) && *x.At == *crashOfB.At }
+		if !slices.ContainsFunc(s.Script, crashesB) {
+			weaker.Script = append([]model.Step{crashOfB}, s.Script...)
+		}
+		return testPlayer{t: t}.play(ctx, &weaker, true)
+	})
+	if err != nil || small == nil || len(small.Faults) != 1 || !strings.Contains(small.File, "crash: c") {
+		t.Errorf("got %+v and the error %v, want only the crash of c", small, err)
+	}
+}
+
 func TestAFailureThatNeedsNoFaultHasNoSmallCase(t *testing.T) {
 	text := strings.Replace(failingStream(0), "{recorded: propose}", "{plan: aid, outcome: adopted}", 1)
 	if small, err := why.Shrink(t.Context(), []byte(text), playText(t, text), testPlayer{t: t}.play); small != nil || err != nil {
