@@ -31,6 +31,7 @@ func statusRows(s *connect.Session, capitals []host.Machine) [][]string {
 		}
 		rows = append(rows, row)
 	}
+	blankEqualRoles(rows[1:])
 	return rows
 }
 
@@ -45,16 +46,13 @@ func hangingPID(s *connect.Session, x *host.Machine) int {
 // dispensable has the columns that a narrow terminal lacks, in the order in which they go.
 var dispensable = []string{"API", "PID", "STATE HASH", "ROLE", "LAST", "COMMIT", "TERM", "APPLIED"}
 
-// nodeTable lays out a table of nodes, whose second column has their roles. A terminal gets what fits
-// the width and says something. A script gets all columns, because it counts them.
+// nodeTable lays out a table of nodes. A terminal gets what fits the width and says something. A script gets
+// all columns, because it counts them.
 func nodeTable(e *console.Env, rows [][]string, width int) string {
-	blankEqualRoles(rows[1:])
 	if _, onTerminal := console.Terminal(e.Stdout); !onTerminal {
 		return console.Table(rows)
 	}
-	if !slices.ContainsFunc(rows[1:], func(row []string) bool { return row[1] != "-" }) {
-		dropColumn(rows, "ROLE")
-	}
+	dropEmptyRoles(rows)
 	for _, name := range dispensable {
 		if widestLine(console.Table(rows)) > width {
 			dropColumn(rows, name)
@@ -77,6 +75,14 @@ func blankEqualRoles(rows [][]string) {
 	}
 	for _, row := range withRole {
 		row[1] = "-"
+	}
+}
+
+// dropEmptyRoles drops the column ROLE if it has only dashes.
+func dropEmptyRoles(rows [][]string) {
+	column := slices.Index(rows[0], "ROLE")
+	if column >= 0 && !slices.ContainsFunc(rows[1:], func(row []string) bool { return row[column] != "-" }) {
+		dropColumn(rows, "ROLE")
 	}
 }
 

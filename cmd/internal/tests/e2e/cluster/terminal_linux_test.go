@@ -161,12 +161,12 @@ plans: {truce: {terms: {zone: wide}}, second: {terms: {zone: narrow}}}
 	}
 }
 
-// TestNoRoleIsInvented has a scenario that names no role. Scripts count the columns, so they keep this one.
+// TestNoRoleIsInvented has a scenario that names no role. Scripts count the columns of status, so they keep this one.
 func TestNoRoleIsInvented(t *testing.T) {
 	t.Parallel()
 	w := harness.NewWorkplace(t, "north")
-	if out := w.Up("talks", w.Scenario); !regexp.MustCompile(`(?m)^north +- +\d+ `).MatchString(out) {
-		t.Errorf("for a script, up must have no role, and the process id in column 3:\n%s", out)
+	if out := w.Up("talks", w.Scenario); !regexp.MustCompile(`(?m)^north +\d+ `).MatchString(out) {
+		t.Errorf("up must have no column of roles:\n%s", out)
 	}
 	w.At("talks").Eventually(0, "status", "CAPITAL ROLE STATE PID APPLIED STATE HASH API TERM LAST COMMIT north - leader")
 	p := typeOnTerminal(w.At("talks"), 24, 100, "status")
