@@ -55,7 +55,7 @@ func CheckLength(old *model.Scenario, r *Report) error {
 	return old.FormatError(fmt.Sprintf("its run ended after %s in Parley 0.20, and now lasts %s", old.Longest(), r.Horizon()))
 }
 
-// playChecked is [Play] for a scenario with two readings. If it is played as written, the check shares that run.
+// playChecked is [PlayVariant] for a scenario with two readings. If it is played as written, the check shares that run.
 func playChecked(ctx context.Context, s *model.Scenario, o Options) (*Report, error) {
 	own := *s
 	own.Format1, own.Format2 = nil, nil
@@ -65,9 +65,9 @@ func playChecked(ctx context.Context, s *model.Scenario, o Options) (*Report, er
 	var failed error
 	err := CheckFormat(ctx, s, func(x *model.Scenario) (*Report, error) {
 		if x == s.Format1 || !isAsWritten {
-			return Play(ctx, x, Options{})
+			return PlayVariant(ctx, x, Options{})
 		}
-		report, failed = Play(ctx, &own, o)
+		report, failed = PlayVariant(ctx, &own, o)
 		return report, failed
 	})
 	if err = cmp.Or(failed, err); err != nil {
@@ -76,7 +76,7 @@ func playChecked(ctx context.Context, s *model.Scenario, o Options) (*Report, er
 	if report != nil {
 		return report, nil
 	}
-	if report, err = Play(ctx, &own, o); err != nil {
+	if report, err = PlayVariant(ctx, &own, o); err != nil {
 		return report, err
 	}
 	if err := CheckLength(s.Format1, report); err != nil {

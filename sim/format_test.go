@@ -49,7 +49,7 @@ func endingOfFile(t *testing.T, file string) (string, error) {
 	if err != nil {
 		t.Fatalf("%v\nin\n%s", err, file)
 	}
-	r, err := sim.Play(t.Context(), s, sim.Options{})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{})
 	if err != nil {
 		return "", err
 	}
@@ -112,7 +112,7 @@ func TestStoredTextKeepsItsReading(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
+		r, err := sim.PlayVariant(t.Context(), s, sim.Options{On: sim.Direct})
 		got := fmt.Sprint(err)
 		if err == nil {
 			got = fmt.Sprintf("[%s]", r.Plans[0].Outcome)

@@ -161,7 +161,7 @@ func playText(t *testing.T, text string) *sim.Report {
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}
-	r, err := sim.Play(t.Context(), s, sim.Options{})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{})
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}

@@ -37,7 +37,7 @@ func TestShortWaitsOfALostClusterKeepTheRecord(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if runs[i], err = sim.Play(t.Context(), parsed, sim.Options{}); err != nil {
+			if runs[i], err = sim.PlayVariant(t.Context(), parsed, sim.Options{}); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -79,8 +79,20 @@ func runInTurn(ctx context.Context, o bubble.Options, f func()) error {
 // a cluster is left when it returns. If Play returns an error, the outcome is unknown.
 //
 // Get the scenario from [scenarios.Parse]. Play returns an error for one that lacks what a run needs,
-// and for one that [CheckFormat] refuses.
+// and for one that [CheckFormat] or [CheckVetoes] refuses.
 func Play(ctx context.Context, s *model.Scenario, o Options) (*Report, error) {
+	if checkComplete(s, o.On) == nil {
+		onNodes := func(x *model.Scenario) (*Report, error) { return PlayVariant(ctx, x, Options{}) }
+		if err := CheckVetoes(ctx, s, onNodes); err != nil {
+			return nil, err
+		}
+	}
+	return PlayVariant(ctx, s, o)
+}
+
+// PlayVariant is [Play] without [CheckVetoes]. It is for a file that has passed that check, and for the changed
+// copies that an analysis plays, in which a veto can lose its power.
+func PlayVariant(ctx context.Context, s *model.Scenario, o Options) (*Report, error) {
 	if err := checkComplete(s, o.On); err != nil {
 		return nil, fmt.Errorf("the scenario is incomplete: %w; use scenarios.Parse to get a complete one", err)
 	}

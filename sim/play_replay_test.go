@@ -40,7 +40,7 @@ const tracesFile = "testdata/traces.txt"
 // its leaders.
 func traceLine(t *testing.T, s *model.Scenario, o sim.Options) (line string, messages uint64) {
 	t.Helper()
-	r, err := sim.Play(context.Background(), s, o)
+	r, err := sim.PlayVariant(context.Background(), s, o)
 	if err != nil {
 		t.Fatalf("seed %d: %v", s.Seed, err)
 	}

@@ -78,7 +78,7 @@ var predictsRefusal = regexp.MustCompile(`will be refused|this step runs before|
 func checkPredictions(t *testing.T, file string) (confirmed int) {
 	t.Helper()
 	s := parseText(t, file)
-	r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{On: sim.Direct})
 	if err != nil {
 		t.Fatalf("%v\n%s", err, file)
 	}

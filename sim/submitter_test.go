@@ -27,7 +27,7 @@ script:
 		if err != nil {
 			t.Fatal(err)
 		}
-		r, err := sim.Play(t.Context(), s, sim.Options{})
+		r, err := sim.PlayVariant(t.Context(), s, sim.Options{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -94,7 +94,7 @@ func TestALostMoveIsNeverSentAgainAndBlocksNothing(t *testing.T) {
 				appended[e.Index] = now
 			}
 		}
-		r, err := sim.Play(t.Context(), s, sim.Options{Watch: watch})
+		r, err := sim.PlayVariant(t.Context(), s, sim.Options{Watch: watch})
 		if err != nil || !r.ChecksHeld() {
 			t.Fatalf("story %d fails a check, or has the error %v\n%s", seed, err, file)
 		}
@@ -170,7 +170,7 @@ script:
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := sim.Play(t.Context(), s, sim.Options{})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,7 +15,7 @@ import (
 // objections in their place would change how it ends. It accepts stored text, and a file that tests "refused: veto".
 //
 // Only a file with such a veto is played, without its programs. Only if it has faults, CheckVetoes calls onNodes.
-// A run that cannot be finished refuses nothing. [Play] does not make this check.
+// A run that cannot be finished refuses nothing.
 func CheckVetoes(ctx context.Context, s *model.Scenario, onNodes func(*model.Scenario) (*Report, error)) error {
 	if s.Origin != model.OwnFile || !mayVetoWithoutPower(s) || testsRefusedVeto(s) {
 		return nil

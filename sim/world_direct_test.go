@@ -57,7 +57,7 @@ func compareWithFaults(t testingT, s *model.Scenario, seed int64) (virtual *sim.
 	if err != nil {
 		t.Fatalf("%s: PlayFaults returned the error %v", s.ID, err)
 	}
-	if virtual, err = sim.Play(context.Background(), s, sim.Options{Seed: &seed}); err != nil {
+	if virtual, err = sim.PlayVariant(context.Background(), s, sim.Options{Seed: &seed}); err != nil {
 		t.Fatalf("%s: in virtual time, Play returned the error %v", s.ID, err)
 	}
 	compareReports(t, "PlayFaults", virtual, direct)
@@ -76,7 +76,7 @@ func compareWithoutFaults(t testingT, s *model.Scenario, seed int64) *sim.Report
 	if !compared {
 		t.Fatalf("%s has no faults, but PlayFaults returned ErrNeedsRaft", s.ID)
 	}
-	direct, err := sim.Play(context.Background(), s, sim.Options{Seed: &seed, On: sim.Direct})
+	direct, err := sim.PlayVariant(context.Background(), s, sim.Options{Seed: &seed, On: sim.Direct})
 	if err != nil {
 		t.Fatalf("%s: without nodes, Play returned the error %v", s.ID, err)
 	}
@@ -355,7 +355,7 @@ func BenchmarkDirect(b *testing.B) {
 	s := monthScenario(b, 5)
 	b.Run("Play", func(b *testing.B) {
 		for b.Loop() {
-			if _, err := sim.Play(context.Background(), s, sim.Options{On: sim.Direct}); err != nil {
+			if _, err := sim.PlayVariant(context.Background(), s, sim.Options{On: sim.Direct}); err != nil {
 				b.Fatal(err)
 			}
 		}

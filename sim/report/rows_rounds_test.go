@@ -60,7 +60,7 @@ func randomStream(seed uint64) string {
 func playStream(t *testing.T, src string) *report.Run {
 	t.Helper()
 	s := reporttest.Parse(t, src)
-	r, err := sim.Play(t.Context(), s, sim.Options{})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -109,7 +109,7 @@ func TestSentencesAreTrueAndWhole(t *testing.T) {
 
 func TestShortAndVerbose(t *testing.T) {
 	run := reporttest.PlayDirect(t, "one-month-truce")
-	r, err := sim.Play(t.Context(), run.Scenario, sim.Options{})
+	r, err := sim.PlayVariant(t.Context(), run.Scenario, sim.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -149,7 +149,7 @@ func (w randomSweep) single(run int) singleRun {
 	if w.Direct {
 		options.On = sim.Direct
 	}
-	r, err := sim.Play(w.t.Context(), s, options)
+	r, err := sim.PlayVariant(w.t.Context(), s, options)
 	check(w.t, err)
 	single, plan := singleRun{inputs: inputs, outcome: outcomeOf(r)}, &r.Plans[0]
 	single.hasOtherLine = plan.Outcome == terms.Adopted && inputs["line"] != "" && plan.Terms[0].Value.Choice != inputs["line"]
@@ -196,7 +196,7 @@ func (w randomSweep) play(shard sweep.Shard) (file, *sweep.Summary) {
 	player := w.OnStateMachine
 	if !w.Direct {
 		player = func(ctx context.Context, run int) (*sweep.Result, error) {
-			r, err := sim.Play(ctx, w.Variant(run), sim.Options{})
+			r, err := sim.PlayVariant(ctx, w.Variant(run), sim.Options{})
 			if err != nil {
 				return nil, err
 			}

@@ -186,7 +186,7 @@ func playDirect(t *testing.T, text string) *sim.Report {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{On: sim.Direct})
 	if err != nil {
 		t.Fatal(err)
 	}

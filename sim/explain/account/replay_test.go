@@ -141,7 +141,7 @@ func TestReplaysEndWithTheirContextAndReturnTheirErrors(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	interrupted := func(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
 		cancel()
-		return sim.Play(ctx, s, sim.Options{})
+		return sim.PlayVariant(ctx, s, sim.Options{})
 	}
 	if err := account.Prepare(ctx, r, interrupted); !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v, want the error of the context", err)

@@ -170,7 +170,7 @@ var errCheck = errors.New("a check failed during a run. This is a bug in Parley;
 // Play plays a scenario, in this process if play is nil. A failed check is an error.
 func (play Raft) Play(ctx context.Context, s *model.Scenario) (r *sim.Report, err error) {
 	if play == nil {
-		r, err = sim.Play(ctx, s, sim.Options{})
+		r, err = sim.PlayVariant(ctx, s, sim.Options{})
 	} else {
 		r, err = play(ctx, s)
 	}

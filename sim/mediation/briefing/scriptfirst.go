@@ -18,7 +18,7 @@ func PlayScriptFirst(ctx context.Context, s *model.Scenario) (*sim.Report, error
 		return silenced[surprise.Ballot{Capital: capital, Plan: plan, Version: version, Stage: stage}] != nil
 	}
 	for {
-		r, err := sim.Play(ctx, s, sim.Options{On: sim.Direct, Silent: isSilent})
+		r, err := sim.PlayVariant(ctx, s, sim.Options{On: sim.Direct, Silent: isSilent})
 		if err != nil {
 			return nil, err
 		}

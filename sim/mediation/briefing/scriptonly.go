@@ -91,7 +91,7 @@ type votedText struct {
 
 // scriptedVotes plays a scenario, and returns the text of each scripted vote that counts.
 func scriptedVotes(ctx context.Context, s *model.Scenario, seed *int64) (map[stepBy]votedText, error) {
-	r, err := sim.Play(ctx, s, sim.Options{On: sim.Direct, Seed: seed})
+	r, err := sim.PlayVariant(ctx, s, sim.Options{On: sim.Direct, Seed: seed})
 	if err != nil {
 		return nil, err
 	}

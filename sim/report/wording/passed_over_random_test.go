@@ -62,7 +62,7 @@ func playWithFaults(t *testing.T, src string) *report.Run {
 
 func playParsed(t *testing.T, s *model.Scenario) *report.Run {
 	t.Helper()
-	r, err := sim.Play(t.Context(), s, sim.Options{})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

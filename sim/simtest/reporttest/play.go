@@ -54,7 +54,7 @@ func PlayDirect(t *testing.T, name string) *report.Run {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := sim.Play(context.Background(), s, sim.Options{On: sim.Direct})
+	r, err := sim.PlayVariant(context.Background(), s, sim.Options{On: sim.Direct})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -68,7 +68,7 @@ func PlayOnMachines(t *testing.T, src string) *report.Run {
 		t.Skip("NOT RUN: the programs are shell scripts")
 	}
 	s := Parse(t, src)
-	r, err := sim.Play(t.Context(), s, sim.Options{Programs: true, Patience: time.Minute})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{Programs: true, Patience: time.Minute})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -91,7 +91,7 @@ func PlayWritten(t testing.TB, file string, onRaft bool) *sim.Report {
 		r, err = program.PlayFaults(s.Seed)
 	}
 	if onRaft || errors.Is(err, sim.ErrNeedsRaft) {
-		r, err = sim.Play(t.Context(), s, sim.Options{})
+		r, err = sim.PlayVariant(t.Context(), s, sim.Options{})
 	}
 	if err != nil || !r.ChecksHeld() {
 		t.Fatalf("the run or a check failed: %v\n%s", err, file)
@@ -106,7 +106,7 @@ func RunOfText(t *testing.T, file string, on sim.Backend) *report.Run {
 	if err != nil {
 		t.Fatalf("%v\n%s", err, file)
 	}
-	r, err := sim.Play(t.Context(), s, sim.Options{On: on})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{On: on})
 	if err != nil || !r.ChecksHeld() {
 		t.Fatalf("the run or a check has failed: %v\n%s", err, file)
 	}

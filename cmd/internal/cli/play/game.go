@@ -67,7 +67,7 @@ func (g *Game) Play(ctx context.Context, o sim.Options) (*sim.Report, error) {
 	o.Seed, o.Pause = new(g.Script.Seed), g.pause
 	g.Now = g.Script.Own.Start
 	for {
-		r, err := sim.Play(ctx, opened(g.Script.Played), o)
+		r, err := sim.PlayVariant(ctx, opened(g.Script.Played), o)
 		if err == nil && g.Rows == nil { // no step has let the nodes settle
 			g.Rows = report.NewStream(r, g.Style)
 			g.Player.Print(g.Rows.Head(""))

@@ -112,7 +112,7 @@ func TestAPlayHasTheRecordOfItsReplay(t *testing.T) {
 			again, err = scenarios.Parse(keep, []byte(script.Kept))
 			options.Seed = nil
 		}
-		if must(sim.Play(t.Context(), must(again, err), options)).RecordHash != played.RecordHash {
+		if must(sim.PlayVariant(t.Context(), must(again, err), options)).RecordHash != played.RecordHash {
 			t.Fatalf("seed %d: the replay of %q has another record:\n%s", seed, script.Steps, &p.out)
 		}
 		p.Print(p.game.Rows.End(&report.Run{Scenario: played.Scenario, Report: played}, ""))
@@ -161,7 +161,7 @@ func TestSplit(t *testing.T) {
 }
 
 func TestAReplayWithAnotherLogIsPrintedAgain(t *testing.T) {
-	r := must(sim.Play(t.Context(), must(scenarios.Parse("-", []byte(scenarios.Starter))), sim.Options{}))
+	r := must(sim.PlayVariant(t.Context(), must(scenarios.Parse("-", []byte(scenarios.Starter))), sim.Options{}))
 	for shift := range uint64(2) {
 		before := *r
 		before.Record = slices.Clone(r.Record)

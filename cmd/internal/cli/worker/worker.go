@@ -101,7 +101,7 @@ func (j *Job) play(ctx context.Context, node []string, progress func(passed floa
 		o.Watch = apart.addEvent
 	}
 	if j.Text == nil {
-		r, err := sim.Play(ctx, j.Scenario, o)
+		r, err := sim.PlayVariant(ctx, j.Scenario, o)
 		return Result{Report: j.shorten(r), Err: err, messages: apart.bytes()}
 	}
 	run := trace.Run{File: j.Scenario.File, Text: j.Text, Seed: j.Scenario.Seed, On: string(j.On), Scenario: j.Scenario}
@@ -116,7 +116,7 @@ func (j *Job) play(ctx context.Context, node []string, progress func(passed floa
 	if j.On == sim.Cluster {
 		o.Trace = nil
 	}
-	r, err := sim.Play(ctx, j.Scenario, o)
+	r, err := sim.PlayVariant(ctx, j.Scenario, o)
 	err = errors.Join(err, w.Close(r, err))
 	return Result{Report: j.shorten(r), Trace: traced.Bytes(), Err: err, messages: apart.bytes()}
 }

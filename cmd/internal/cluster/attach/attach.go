@@ -141,7 +141,7 @@ func (t *target) play(ctx context.Context, progress func(part float64)) (*sim.Re
 		}
 		return nil
 	}
-	r, err := sim.Play(ctx, t.rehearsed.Scenario, options)
+	r, err := sim.PlayVariant(ctx, t.rehearsed.Scenario, options)
 	if err != nil {
 		return nil, t.unfinished(err, world.Finished())
 	}

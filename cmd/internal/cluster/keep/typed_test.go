@@ -30,7 +30,7 @@ func parsed(t testing.TB, text string) *model.Scenario {
 
 func played(t testing.TB, s *model.Scenario, on sim.Backend) *sim.Report {
 	t.Helper()
-	r, err := sim.Play(t.Context(), s, sim.Options{On: on})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{On: on})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -121,7 +121,7 @@ func playAndRead(t *testing.T, s *model.Scenario, seed int64) (*trace.Run, map[t
 		}
 	}
 	var err error
-	if run.Report, err = sim.Play(peek.Into(t.Context(), &nodes), s, sim.Options{Seed: &seed, Watch: watch, Progress: read}); err != nil {
+	if run.Report, err = sim.PlayVariant(peek.Into(t.Context(), &nodes), s, sim.Options{Seed: &seed, Watch: watch, Progress: read}); err != nil {
 		t.Fatal(err)
 	}
 	return run, reads

@@ -159,7 +159,7 @@ func TestEveryIDIsAbsentOrAnnounced(t *testing.T) {
 			options.On = sim.Virtual
 		}
 		var err error
-		if run.Report, err = sim.Play(t.Context(), run.Scenario, options); err != nil {
+		if run.Report, err = sim.PlayVariant(t.Context(), run.Scenario, options); err != nil {
 			t.Fatal(err)
 		}
 		version, err := run.For(oneOf(r, "qznorth", "qzsouth", model.Everyone))

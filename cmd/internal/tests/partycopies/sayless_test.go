@@ -211,7 +211,7 @@ var countAndPackage = regexp.MustCompile(`A deal needs [a-z ]+ concessions?\.|On
 func TestCommandsGiveTheSameCountAndPackage(t *testing.T) {
 	engine, compared := editor.New(editor.LocalPlayer(), page.Film), 0
 	player := func(ctx context.Context, s *model.Scenario, _ bool) (*sim.Report, error) {
-		return sim.Play(ctx, s, sim.Options{On: sim.Direct})
+		return sim.PlayVariant(ctx, s, sim.Options{On: sim.Direct})
 	}
 	eachFile(t, func(t *testing.T, f file, s *model.Scenario, _ *rand.Rand) {
 		want := countAndPackage.FindAllString(briefingOf(t, s), -1)

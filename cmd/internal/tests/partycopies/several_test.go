@@ -34,7 +34,7 @@ func story(t *testing.T, src string) *model.Scenario {
 
 func runWithoutFaults(t *testing.T, s *model.Scenario) *sim.Report {
 	t.Helper()
-	r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{On: sim.Direct})
 	if err != nil {
 		t.Fatal(err)
 	}

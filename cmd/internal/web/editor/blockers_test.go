@@ -69,7 +69,7 @@ func blockersOf(t *testing.T, story string) (all [][]string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := sim.Play(t.Context(), swept.Variant(1), sim.Options{})
+	r, err := sim.PlayVariant(t.Context(), swept.Variant(1), sim.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,7 +13,7 @@ import (
 
 // play plays a scenario without machines, and returns the conference at its end.
 func play(ctx context.Context, s *model.Scenario) (*recap.Conference, error) {
-	r, err := sim.Play(ctx, s, sim.Options{On: sim.Direct})
+	r, err := sim.PlayVariant(ctx, s, sim.Options{On: sim.Direct})
 	if err != nil {
 		return nil, err
 	}

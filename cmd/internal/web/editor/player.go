@@ -35,7 +35,7 @@ func LocalPlayer() Player {
 		}()
 		var sending sync.Mutex // protects run.Messages
 		calls := 0
-		r, err := sim.Play(ctx, s, sim.Options{
+		r, err := sim.PlayVariant(ctx, s, sim.Options{
 			Trace: func(m network.Message) {
 				sending.Lock()
 				defer sending.Unlock()

@@ -130,7 +130,7 @@ func (q *question) end(ctx context.Context) (*recap.Conference, error) {
 	r := q.reading.played.Load()
 	if r == nil {
 		var err error
-		if r, err = sim.Play(ctx, q.reading.scenario, sim.Options{On: sim.Direct}); err != nil {
+		if r, err = sim.PlayVariant(ctx, q.reading.scenario, sim.Options{On: sim.Direct}); err != nil {
 			return nil, err
 		}
 		q.reading.played.Store(r)

@@ -76,7 +76,7 @@ func dropped(t *testing.T, text, plan string, grip object, at int) string {
 	if err != nil {
 		return err.Error()
 	}
-	r, err := sim.Play(t.Context(), changed.Scenario, sim.Options{})
+	r, err := sim.PlayVariant(t.Context(), changed.Scenario, sim.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

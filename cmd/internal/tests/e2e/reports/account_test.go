@@ -73,7 +73,7 @@ func playTalks(t *testing.T, text string, on sim.Backend) *sim.Report {
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}
-	r, err := sim.Play(t.Context(), s, sim.Options{On: on})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{On: on})
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}
