@@ -113,7 +113,7 @@ func TestPageShowsWhatNodesHold(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		s, err := scenarios.Parse(file, text) // some files are no scenarios, or have a mistake on purpose
+		s, err := scenarios.ParseFrom(model.StoredUpTo20, file, text) // some files are no scenarios, or have a mistake on purpose
 		if err != nil || !slices.ContainsFunc(s.Script, func(x model.Step) bool { return x.Fault != nil }) || testing.Short() && (strings.Contains(file, "solution") || strings.Contains(file, "new-machines")) {
 			continue
 		}

@@ -34,6 +34,9 @@ func clusterWith(t *testing.T, r *sim.Report) *harness.Cluster {
 		harness.AwaitApplied(t, m.Folder)
 		move := e.Move
 		move.Number, move.Signature, move.Vouch, move.History = 0, nil, nil, ""
+		if move.Plan != "" { // a move without a version is for the one that its capital has read
+			_, _ = client.OwnInterface().Plan(t.Context(), move.Plan, node.Linearizable) // the plan can be new
+		}
 		answer, err := client.OwnInterface().SubmitUntilKnown(t.Context(), move)
 		if client.Close(); err != nil || answer.Sequence != e.Result.Sequence {
 			t.Fatalf("move %d, %+v: got %+v, %v", e.Result.Sequence, move, answer, err)
