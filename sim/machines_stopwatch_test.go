@@ -114,7 +114,7 @@ func TestALimitHoldsExactlyIfEachFailoverOrCommitIsFaster(t *testing.T) {
 		text := drawOutages(seed)
 		s := parseText(t, text)
 		var events []sim.Event
-		plain, err := sim.Play(t.Context(), s, sim.Options{Watch: func(e sim.Event) { events = append(events, e) }})
+		plain, err := sim.PlayVariant(t.Context(), s, sim.Options{Watch: func(e sim.Event) { events = append(events, e) }})
 		if err != nil {
 			t.Fatalf("%v\n%s", err, text)
 		}
@@ -141,7 +141,7 @@ func TestALimitHoldsExactlyIfEachFailoverOrCommitIsFaster(t *testing.T) {
 				limit(of, slices.Max(want[of]), false)
 			}
 		}
-		r, err := sim.Play(t.Context(), s, sim.Options{})
+		r, err := sim.PlayVariant(t.Context(), s, sim.Options{})
 		if err != nil {
 			t.Fatalf("%v\n%s", err, text)
 		}

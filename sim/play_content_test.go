@@ -36,7 +36,7 @@ func courseOf(t *testing.T, name, text string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := sim.Play(t.Context(), s, sim.Options{})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{})
 	if err != nil || r.Status() != sim.StatusHeld {
 		t.Fatalf("%s: the run failed (error: %v)\n%s", name, err, text)
 	}

@@ -34,7 +34,7 @@ func readScenario(t testing.TB, file string) *model.Scenario {
 // play plays a scenario. It fails the test if a check finds a fault or compares nothing.
 func play(t *testing.T, s *model.Scenario, o sim.Options) *sim.Report {
 	t.Helper()
-	r, err := sim.Play(context.Background(), s, o)
+	r, err := sim.PlayVariant(context.Background(), s, o)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,7 +21,7 @@ func eventsOf(t *testing.T, seed int, afterEvent func()) (lines []byte) {
 		lines = append(append(lines, line...), '\n')
 		afterEvent()
 	}
-	if _, err := sim.Play(t.Context(), s, sim.Options{Watch: watch}); err != nil {
+	if _, err := sim.PlayVariant(t.Context(), s, sim.Options{Watch: watch}); err != nil {
 		t.Fatalf("seed %d: %v", seed, err)
 	}
 	return lines

@@ -64,7 +64,7 @@ func TestTheLogAgreesWithTheRunAboutWhoIsBehind(t *testing.T) {
 			t.Fatal(err)
 		}
 		var events []sim.Event
-		r, err := sim.Play(t.Context(), s, sim.Options{Watch: func(e sim.Event) { events = append(events, e) }})
+		r, err := sim.PlayVariant(t.Context(), s, sim.Options{Watch: func(e sim.Event) { events = append(events, e) }})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -27,7 +27,7 @@ var (
 )
 
 func onRaft(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
-	return sim.Play(ctx, s, sim.Options{})
+	return sim.PlayVariant(ctx, s, sim.Options{})
 }
 
 // quickly plays without messages where it can. The tests of sim compare that with real Raft.

@@ -16,7 +16,7 @@ func TestNoFaultIsHarmlessThatARunBlamesOrDoubts(t *testing.T) {
 	for _, seed := range depth.Seeds(uint64(30), 4, 5) {
 		w := sweepWith(t, sweep.Config{Text: grown.Several(seed), Runs: 2, Seed: int64(seed), Vary: []string{"crashes=0.3/d for 2d..6d"}})
 		for run := 1; run <= w.Runs; run++ {
-			r, err := sim.Play(t.Context(), w.Variant(run), sim.Options{})
+			r, err := sim.PlayVariant(t.Context(), w.Variant(run), sim.Options{})
 			check(t, err)
 			sum := w.NewSum(sweep.Shard{})
 			sum.Add(w.ResultOf(run, r))

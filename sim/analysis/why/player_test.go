@@ -29,7 +29,7 @@ func (p testPlayer) play(ctx context.Context, s *model.Scenario, _ bool) (*sim.R
 		virtualTime.Lock()
 		defer virtualTime.Unlock()
 	}
-	report, err := sim.Play(ctx, s, sim.Options{On: p.backend})
+	report, err := sim.PlayVariant(ctx, s, sim.Options{On: p.backend})
 	if err == nil && !report.ChecksHeld() {
 		err = fmt.Errorf("a check of the run failed: %+v", report.Checks)
 	}

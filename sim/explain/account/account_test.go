@@ -40,7 +40,7 @@ func playText(t *testing.T, text string) *sim.Report {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := sim.Play(t.Context(), s, sim.Options{})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -22,7 +22,7 @@ func play(t *testing.T, source string) *sim.Report {
 	if err != nil {
 		t.Fatalf("%v\n%s", err, source)
 	}
-	r, err := sim.Play(t.Context(), s, sim.Options{})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -61,7 +61,7 @@ func TestNewWordsKeepTheNodesAndTheRecord(t *testing.T) {
 		p.game = &Game{Script: must(NewScript(must(scenarios.Parse("s.yaml", text)), text, seed, "kept.yaml")), Player: p}
 		played := must(p.game.Play(t.Context(), sim.Options{}))
 		kept := must(scenarios.Parse("kept.yaml", []byte(p.game.Script.Kept)))
-		if must(sim.Play(t.Context(), kept, sim.Options{})).RecordHash != played.RecordHash || !played.ChecksHeld() {
+		if must(sim.PlayVariant(t.Context(), kept, sim.Options{})).RecordHash != played.RecordHash || !played.ChecksHeld() {
 			t.Fatalf("seed %d: another record, or a failed check, for %q:\n%s", seed, p.game.Script.Steps, &p.out)
 		}
 		grown, restarts = grown+p.grown, restarts+p.begun-1

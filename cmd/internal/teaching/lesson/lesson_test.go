@@ -35,7 +35,7 @@ func (testPlayer) Play(ctx context.Context, games []lesson.Game) []lesson.Played
 			all[i].Err = err
 			continue
 		}
-		all[i].Report, all[i].Err = sim.Play(ctx, s, sim.Options{Seed: &g.Seed, Programs: true})
+		all[i].Report, all[i].Err = sim.PlayVariant(ctx, s, sim.Options{Seed: &g.Seed, Programs: true})
 	}
 	return all
 }

@@ -61,7 +61,7 @@ func PlaySampled(s *model.Scenario, seed int64, o sim.Options) (report *sim.Repo
 			})
 		}
 	}
-	report, err = sim.Play(peek.Into(context.Background(), &run), s, sim.Options{
+	report, err = sim.PlayVariant(peek.Into(context.Background(), &run), s, sim.Options{
 		Seed:  &seed,
 		Watch: func(e sim.Event) { o.Watch(e); plan() },
 		Trace: func(m network.Message) { o.Trace(m); plan() },

@@ -62,7 +62,7 @@ func everyOutput(t *testing.T, s *model.Scenario, reader string) (all map[string
 		}
 		all[fmt.Sprint(o.Format, only(o.Simulated, " simulated"))], notes = x.Content, x.Notes
 	}
-	r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{On: sim.Direct})
 	if err != nil {
 		t.Fatal(err)
 	}

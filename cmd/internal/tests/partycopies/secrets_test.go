@@ -69,7 +69,7 @@ func versions(t *testing.T, s *model.Scenario) (exported, played, answers string
 			t.Fatal(err)
 		}
 	}
-	r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{On: sim.Direct})
 	if err != nil {
 		t.Fatal(err)
 	}

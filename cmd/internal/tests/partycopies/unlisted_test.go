@@ -82,7 +82,7 @@ func privateParts(r *rand.Rand) map[string]string {
 
 func noteOfRun(t *testing.T, s *model.Scenario) string {
 	t.Helper()
-	r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{On: sim.Direct})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -233,7 +233,7 @@ func factsOf(s *model.Scenario) (facts []string) {
 
 // adopted returns the plans that a run adopts.
 func adopted(t *testing.T, s *model.Scenario) (plans []string) {
-	r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{On: sim.Direct})
 	if err != nil {
 		t.Fatal(err)
 	}

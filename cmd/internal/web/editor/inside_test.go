@@ -18,7 +18,7 @@ func Verdict(ctx context.Context, text, plan string) (pass bool, says string, ad
 	if err != nil {
 		return false, "", false, err
 	}
-	r, err := sim.Play(ctx, s, sim.Options{On: sim.Direct})
+	r, err := sim.PlayVariant(ctx, s, sim.Options{On: sim.Direct})
 	if err != nil {
 		return false, "", false, err
 	}

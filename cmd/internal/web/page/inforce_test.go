@@ -160,7 +160,7 @@ func TestTheTermsInForceDependOnTheRecordAlone(t *testing.T) {
 			if !reflect.DeepEqual(past, lasted) {
 				t.Errorf("the past contradictions are %v, want %v", past, lasted)
 			}
-			direct, err := sim.Play(t.Context(), run.Scenario, sim.Options{On: sim.Direct})
+			direct, err := sim.PlayVariant(t.Context(), run.Scenario, sim.Options{On: sim.Direct})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -27,7 +27,7 @@ func silentTalks(t *testing.T) *sim.Report {
 procedure: {members: [south], rule: unanimous, window: 5d, silence: consent}
 plans: {dam: {}}
 script: [{at: 0h, propose: dam, by: isle}]`))
-	r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{On: sim.Direct})
 	if err != nil {
 		t.Fatal(err)
 	}

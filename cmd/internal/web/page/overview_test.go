@@ -128,7 +128,7 @@ func lastOverview(f *filmRun) (overview string) {
 func overviewOfWhy(t *testing.T, run *Run) string {
 	t.Helper()
 	player := func(ctx context.Context, s *model.Scenario, _ bool) (*sim.Report, error) {
-		return sim.Play(ctx, s, sim.Options{On: sim.Virtual})
+		return sim.PlayVariant(ctx, s, sim.Options{On: sim.Virtual})
 	}
 	o := why.Options{Plan: run.Scenario.Plans[0].ID, Seed: run.Seed, Singles: true, RaftRuns: 1, Places: edit.Locate(run.File, run.Text)}
 	a, err := why.Explain(t.Context(), run.Scenario, run.Report, player, o)

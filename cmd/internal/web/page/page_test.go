@@ -29,7 +29,7 @@ func play(t testing.TB, name string, text []byte) *Run {
 	run := &trace.Run{File: name, Text: text, Scenario: s, Seed: s.Seed, On: string(sim.Virtual)}
 	var b bytes.Buffer
 	w := trace.NewWriter(&b, run)
-	r, err := sim.Play(context.Background(), s, sim.Options{On: sim.Virtual, Trace: w.Message, Watch: w.Event})
+	r, err := sim.PlayVariant(context.Background(), s, sim.Options{On: sim.Virtual, Trace: w.Message, Watch: w.Event})
 	if err := errors.Join(err, w.Close(r, err)); err != nil {
 		t.Fatal(err)
 	}

@@ -118,7 +118,7 @@ func playUntraced(t *testing.T, src string) *Run {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := sim.Play(t.Context(), s, sim.Options{})
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

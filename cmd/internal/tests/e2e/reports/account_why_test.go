@@ -21,7 +21,7 @@ func checkWhy(t *testing.T, r *sim.Report, text string, byFault, thorough bool) 
 	t.Helper()
 	s, places := r.Scenario, edit.Locate("s.yaml", []byte(text))
 	player := func(ctx context.Context, s *model.Scenario, _ bool) (*sim.Report, error) {
-		return sim.Play(ctx, s, sim.Options{})
+		return sim.PlayVariant(ctx, s, sim.Options{})
 	}
 	a, err := why.Explain(t.Context(), s, r, player, why.Options{Plan: "truce", Seed: r.Seed, Singles: !thorough, Limit: 100, RaftRuns: 1, Places: places})
 	if err != nil {
