@@ -66,7 +66,7 @@ script:
 expect:
   - {plan: peace, outcome: adopted}
 `)
-	s, err := scenarios.Parse("bench.yaml", []byte(b.String()))
+	s, err := scenarios.Parse("bench.yaml", []byte("format: 2\n"+b.String())) // without a format, the file is played twice
 	if err != nil {
 		tb.Fatal(err)
 	}
@@ -77,7 +77,7 @@ expect:
 func BenchmarkElections(b *testing.B) {
 	for _, n := range []int{5, 200} {
 		b.Run(fmt.Sprintf("capitals=%d", n), func(b *testing.B) {
-			text := "scenario: elections\nhorizon: 60d\ncapitals:\n"
+			text := "format: 1\nscenario: elections\nhorizon: 60d\ncapitals:\n"
 			for i := range n {
 				text += fmt.Sprintf("  c%d: {}\n", i)
 			}
