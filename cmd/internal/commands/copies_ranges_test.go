@@ -66,10 +66,13 @@ func TestAPartysSheetHasOnlyItsNumbersAndReturnsOnTheWholeRange(t *testing.T) {
 		own := []string{"consent", `{red_lines: [{zone: "> %s"}]}`, `{red_lines: [{zone: "< %s"}]}`}[seed%3]
 		own = strings.Replace(own, "%s", limit.String(), 1)
 		file := fmt.Sprintf(talksOnARange, own, scale, truce, rival)
+		if seed%5 == 0 {
+			file = strings.Replace(file, "unit: km", "unit: 900-m strips", 1)
+		}
 		write(t, "talks.yaml", file)
 		sheet, _ := makeCopy(t, "export -o copy.csv", "talks.yaml", "south")
 
-		for _, written := range regexp.MustCompile(`-?\d+(\.\d+)?`).FindAllString(sheet, -1) {
+		for _, written := range regexp.MustCompile(`-?\d+(\.\d+)?`).FindAllString(strings.ReplaceAll(sheet, "900-m", ""), -1) {
 			n, err := terms.ParseNumber(written)
 			check(t, err)
 			bordersLimit := seed%3 > 0 && limit-terms.One <= n && n <= limit+terms.One

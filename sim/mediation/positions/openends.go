@@ -63,6 +63,19 @@ func (h habit) rowStretch(label string) (*Stretch, error) {
 	return x, err
 }
 
+// stretchOn is [habit.rowStretch] for a row of a scenario's term, which can be nil. The digits of its unit,
+// as in "155-mm guns", are no part of a number.
+func (h habit) stretchOn(old *Article, label string) (*Stretch, error) {
+	if old == nil || !hasDigit(old.Unit) || !strings.Contains(label, " "+old.Unit) {
+		return h.rowStretch(label)
+	}
+	x, err := h.rowStretch(strings.Replace(label, " "+old.Unit, " units", 1))
+	if x != nil {
+		x.Unit = old.Unit
+	}
+	return x, err
+}
+
 func (row Row) isOpen() bool { return row.From == -farEnd || row.To == farEnd }
 
 // namedIn returns the numbers that the drafts have in a row, and those of the parties' bounds.

@@ -220,7 +220,7 @@ func (r *reader) rangeOf(a *Article, h habit, old *Article) *reading {
 		}
 	}
 	for i, row := range x.Rows {
-		s, err := h.rowStretch(row.Label)
+		s, err := h.stretchOn(old, row.Label)
 		x.stretched = x.stretched || (s != nil || err != nil) && !openRow().MatchString(row.Label)
 		op, _ := scenarios.SplitComparison(row.Label)
 		if number, unit := cutUnit(row.Label); s == nil && err == nil && number != "" && op == terms.OpIn {
