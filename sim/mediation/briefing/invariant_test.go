@@ -186,7 +186,7 @@ func TestVersionKeepsSecrets(t *testing.T) {
 			if !reflect.DeepEqual(x, y) {
 				t.Fatalf("seed %d: the version for %s changes from\n%v\nto\n%v", seed, reader, x, y)
 			}
-			if found := regexp.MustCompile(`Fallback|Secret|Working|1,?777|unsure|refuses\?`).FindString(fmt.Sprint(x, markdown(t, a, Options{Reader: reader, Simulated: true}))); found != "" {
+			if found := regexp.MustCompile(`Fallback|Secret|Working|1,?777|unsure|refuses\?`).FindString(fmt.Sprint(x, simulatedFor(t, a, reader))); found != "" {
 				t.Fatalf("seed %d: a version for %s has %q\n%v", seed, reader, found, x)
 			}
 		}
@@ -197,6 +197,18 @@ func TestVersionKeepsSecrets(t *testing.T) {
 	if refused > tried/2 {
 		t.Errorf("%d of %d pairs of versions are refused", refused, 2*tried)
 	}
+}
+
+// simulatedFor returns "" if the version is refused. It shows computed votes, but still hides offers.
+func simulatedFor(t *testing.T, s *model.Scenario, reader string) string {
+	b, err := Write(t.Context(), s, Options{Reader: reader, Simulated: true})
+	if misplaced, isRefused := errors.AsType[*MisplacedVoteError](err); isRefused && misplaced.Bargains {
+		return ""
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.ReplaceAll(b.Markdown(), "\u00a0", " ")
 }
 
 // everythingFor returns nil if the version is refused for a misplaced vote, which only its sender learns.
