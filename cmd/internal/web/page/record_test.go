@@ -40,8 +40,11 @@ func TestPagesOfTheLibraryTellTheRecord(t *testing.T) {
 					t.Errorf("%s is worded as a hypothesis: %s", v.ID, top)
 				}
 				headline := browser.Eval[string](p, textsOf("h1"))
-				if _, own, isOneOfSeveral := strings.Cut(headline, w.Title(v.ID)+": "); isOneOfSeveral {
-					headline = own
+				// Among several plans, the outcome follows the title, or the id if plans share a title.
+				for _, name := range []string{w.Title(v.ID), "(" + v.ID + ")"} {
+					if _, own, isOneOfSeveral := strings.Cut(headline, name+": "); isOneOfSeveral {
+						headline = own
+					}
 				}
 				if !strings.HasPrefix(strings.ToLower(strings.NewReplacer("Still ", "", "Undecided", "open").Replace(headline)), string(v.Outcome)) {
 					t.Errorf("%s is %s, but its headline is %q", v.ID, v.Outcome, headline)

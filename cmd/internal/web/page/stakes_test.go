@@ -17,7 +17,8 @@ import (
 func talksWithStakes(seed uint64) string {
 	r := rand.New(rand.NewPCG(seed, 1))
 	pick := func(all ...string) string { return all[r.IntN(len(all))] }
-	text := `capitals: [east, west, host]
+	text := `format: 1
+capitals: [east, west, host]
 terms: {zone: {quantity: 1..3}, days: {quantity: 1..3}, force: {flag: true}}
 procedure: {members: [east, west], rule: unanimous, window: 4d}
 plans:
