@@ -65,7 +65,7 @@ func playChecked(ctx context.Context, s *model.Scenario, o Options) (*Report, er
 	var failed error
 	err := CheckFormat(ctx, s, func(x *model.Scenario) (*Report, error) {
 		if x == s.Format1 || !isAsWritten {
-			return PlayVariant(ctx, x, Options{})
+			return PlayVariant(ctx, x, o.forChecks())
 		}
 		report, failed = PlayVariant(ctx, &own, o)
 		return report, failed

@@ -82,12 +82,20 @@ func runInTurn(ctx context.Context, o bubble.Options, f func()) error {
 // and for one that [CheckFormat] or [CheckVetoes] refuses.
 func Play(ctx context.Context, s *model.Scenario, o Options) (*Report, error) {
 	if checkComplete(s, o.On) == nil {
-		onNodes := func(x *model.Scenario) (*Report, error) { return PlayVariant(ctx, x, Options{}) }
+		onNodes := func(x *model.Scenario) (*Report, error) { return PlayVariant(ctx, x, o.forChecks()) }
 		if err := CheckVetoes(ctx, s, onNodes); err != nil {
 			return nil, err
 		}
 	}
 	return PlayVariant(ctx, s, o)
+}
+
+// forChecks returns the options of the runs that check a file. A run without nodes starts none for its checks.
+func (o Options) forChecks() Options {
+	if o.On == Direct {
+		return Options{On: Direct}
+	}
+	return Options{}
 }
 
 // PlayVariant is [Play] without [CheckVetoes]. It is for a file that has passed that check, and for the changed

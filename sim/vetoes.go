@@ -17,7 +17,7 @@ import (
 // Only a file with such a veto is played, without its programs. Only if it has faults, CheckVetoes calls onNodes.
 // A run that cannot be finished refuses nothing.
 func CheckVetoes(ctx context.Context, s *model.Scenario, onNodes func(*model.Scenario) (*Report, error)) error {
-	if s.Origin != model.OwnFile || !mayVetoWithoutPower(s) || testsRefusedVeto(s) {
+	if s.Origin != model.OwnFile || !mayVetoWithoutPower(s) || AcceptsRefusedVetoes(s) {
 		return nil
 	}
 	written := *s
@@ -80,7 +80,11 @@ func lacksVeto(c *terms.Charter, procedure *terms.Procedure, id string) bool {
 	return false
 }
 
-func testsRefusedVeto(s *model.Scenario) bool {
+// AcceptsRefusedVetoes reports whether a scenario tests "refused: veto", or is a copy that needs no check.
+func AcceptsRefusedVetoes(s *model.Scenario) bool {
+	if s.KeepsRefusedVetoes {
+		return true
+	}
 	var claims []model.Expectation
 	for i := range s.Expect {
 		claims = append(claims, s.Expect[i].Leaves()...)

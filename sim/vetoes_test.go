@@ -158,9 +158,24 @@ func TestPowerlessVetoesInStagesAndFaults(t *testing.T) {
 			"{at: 1d..2d, veto: truce, by: [b, c]}, {at: 3d, lift: truce, by: b}", "for c, in a separate step"},
 	} {
 		text := "format: 2\ncapitals: [a, b, c]\nprocedure: " + c.procedure + "\nscript: [{at: day 1, propose: truce, by: a}, " + c.steps + "]\n"
-		err := checkVetoes(t, model.OwnFile, text)
+		_, err := sim.Play(t.Context(), parseText(t, text), sim.Options{})
 		if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
 			t.Errorf("want %q, got %v\n%s", c.want, err, text)
+		}
+	}
+}
+
+// On nodes, the crash would hide the move of c, and both files would pass.
+func TestARunWithoutNodesIsCheckedWithoutNodes(t *testing.T) {
+	const crash = "capitals: [a, b, c]\nscript: [{at: 0h, crash: c}, "
+	for want, text := range map[string]string{
+		"bound by truce": crash + "{at: 1d, propose: truce, by: a}, {at: 2d, veto: truce, by: c}]\n" +
+			"format: 2\nprocedure: {rule: majority, window: 5d, silence: consent}\n",
+		"was lapsed in Parley 0.20": crash + "{at: 1d, propose: truce, by: [a, b, c]}]\n" +
+			"procedure: {rule: unanimous, window: 5d}\nplans: {truce: {title: Truce}}\n",
+	} {
+		if err := checkVetoes(t, model.OwnFile, text); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("want %q, got %v\n%s", want, err, text)
 		}
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/why"
+	"github.com/parley-sim/parley/sim/explain/replay"
 )
 
 // testPlayer plays scenarios in the process of the test.
@@ -235,5 +236,25 @@ func checkFlips(t testing.TB, player testPlayer, text string, a *why.Answer) {
 				t.Errorf("%s: after this change by hand, the plan is %s, want %s", flipsOf(a)[i], got, want)
 			}
 		}
+	}
+}
+
+// A program may give sim.Play as its player. That must not refuse the copies of a file that it accepts.
+func TestPlayAcceptsTheCopiesOfAFileThatItAccepts(t *testing.T) {
+	const head = "format: 2\ncapitals: [a, b, c]\nprocedure: {rule: majority, window: 5d, silence: consent}\n" +
+		"script: [{at: day 1, propose: truce, by: a}, {at: day 2, veto: truce, by: [b, c]}]\n"
+	play := func(ctx context.Context, s *model.Scenario, _ bool) (*sim.Report, error) {
+		return sim.Play(ctx, s, sim.Options{On: sim.Direct})
+	}
+	if _, err := why.PlayUnchanged(t.Context(), parse(t, head+"expect: [{refused: veto}]\n"), 1, play); err != nil {
+		t.Errorf("the file expects the refusal: %v", err)
+	}
+	misleading := parse(t, head)
+	variants := replay.Raft(func(ctx context.Context, s *model.Scenario) (*sim.Report, error) { return play(ctx, s, true) })
+	if _, err := variants.Play(t.Context(), misleading); err != nil {
+		t.Errorf("a changed copy is refused: %v", err)
+	}
+	if _, err := why.PlayUnchanged(t.Context(), misleading, 1, play); err == nil {
+		t.Error("a file with a misleading veto is explained")
 	}
 }

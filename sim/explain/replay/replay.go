@@ -172,7 +172,9 @@ func (play Raft) Play(ctx context.Context, s *model.Scenario) (r *sim.Report, er
 	if play == nil {
 		r, err = sim.PlayVariant(ctx, s, sim.Options{})
 	} else {
-		r, err = play(ctx, s)
+		variant := *s
+		variant.KeepsRefusedVetoes = true // a change can take the power from a veto
+		r, err = play(ctx, &variant)
 	}
 	if err == nil && !r.ChecksHeld() {
 		return nil, errCheck
