@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/parley-sim/parley/cmd/internal/commands/admincmd"
@@ -41,6 +42,9 @@ func TestABackupIsRestoredWithTheSameState(t *testing.T) {
 		t.Errorf("the restored record has the history id %q, want a new one; the backup has %q", r.NewHistory, b.History)
 	}
 	m.Start("kyiv", "london", "moscow")
+	harness.WaitUntil(t, "the new leader has recorded the restore", func() bool {
+		return strings.Contains(m.Do(0, "record").Out, r.NewHistory)
+	})
 	harness.AwaitApplied(t, m.Folder)
 	harness.WantText(t, m.Do(0, "record").Out, "continues here (new history id "+r.NewHistory, "restored from a backup that")
 	harness.WantText(t, m.Do(0, "status").Out, "history id "+r.NewHistory)
