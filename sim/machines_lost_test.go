@@ -14,6 +14,9 @@ import (
 // TestShortWaitsOfALostClusterKeepTheRecord compares each stream with a twin that waits in full,
 // because one of its steps could wipe all disks. That step never runs.
 func TestShortWaitsOfALostClusterKeepTheRecord(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: it plays streams on real Raft")
+	}
 	const never = "when: {recorded: veto}, wipe: [n1, n2, n3, n4, n5]"
 	for seed, c := range []struct {
 		wiped, later string

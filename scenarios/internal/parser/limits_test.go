@@ -97,6 +97,9 @@ func TestBounds(t *testing.T) {
 
 // TestLongCycle checks that there is only one warning about 20,000 steps that wait for each other.
 func TestLongCycle(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: it parses a large file")
+	}
 	const plans, steps = 20, 1000
 	var b strings.Builder
 	b.WriteString("scenario: x\ncapitals: {a: , b: }\nprocedures: {p: {stages: [{rule: unanimous}]}}\nplans:\n")

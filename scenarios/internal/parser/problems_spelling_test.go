@@ -186,6 +186,9 @@ func TestOneMessage(t *testing.T) {
 // TestHintsKeepTheMeaning writes random values carelessly. It does what the hint says, and checks
 // that the file then means what its author meant. If the hint names two ways, one must be right.
 func TestHintsKeepTheMeaning(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: it parses many files")
+	}
 	random := rand.New(rand.NewPCG(3, 4))
 	words := func() string {
 		all := []string{"Peace", "at last,", "now:", "[draft]", `"we"`, "*all*", "don't", "50%", "1,500", "a\\b", "Zoë"}

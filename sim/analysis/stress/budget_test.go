@@ -14,6 +14,9 @@ import (
 )
 
 func TestAStreamStaysWithinItsBudget(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: a search on real Raft")
+	}
 	file := grown.Stream{Seed: 1, Proposals: 10, Window: "10s", Faults: []string{"at: 1s, crash: leader, for: 2s, repeat: 4, every: 5s"}}.Scenario()
 	search := func(survives terms.Duration, cores int) *Result {
 		runs := 0

@@ -25,6 +25,9 @@ func causesWith(t *testing.T, s model.Scenario, f faultfile.Fault) (all []accoun
 }
 
 func TestNoFaultIsHarmlessThatARunDoubts(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: it plays many runs")
+	}
 	doubted := 0
 	for seed, left := uint64(0), depth.Cases(10); left > 0 || doubted == 0; seed++ {
 		file := grown.SeveralWithoutFaults(seed)

@@ -90,6 +90,9 @@ script:
 }
 
 func TestAFaultCanProlongOneOfTheFile(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: a search on real Raft")
+	}
 	// Moscow's consent is made 12 hours before the deadline, and recorded 2 hours before it.
 	for _, own := range []string{"{at: 1d, isolate: moscow, for: 22h}", "{at: 1d, crash: moscow}\n  - {at: 1d22h, restart: moscow}",
 		"{at: 1d, hold: moscow}\n  - {at: 1d22h, release: moscow}"} {

@@ -306,6 +306,9 @@ func (w randomSweep) checkFaults(s *sweep.Summary, answer string, singles []sing
 }
 
 func TestRowsAgreeWithSingleRunsAndWithAMerge(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: it plays many runs")
+	}
 	for _, seed := range depth.Seeds(uint64(100), 16, 21, 23, 39, 141, 237) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 0))

@@ -22,6 +22,9 @@ script:
 `
 
 func TestALineThatIsTooSlowNeedsFewRunsOnRaft(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: a search on real Raft")
+	}
 	player := testPlayer{t, sim.Virtual}
 	files := func(a *why.Answer) (all []string) {
 		for _, f := range a.Flips {

@@ -3,8 +3,6 @@
 //
 // There are three depths: "short" (go test -short), "ci" (PARLEY_DEPTH=ci) and "full" (neither).
 // The Makefile sets both from its variable DEPTH.
-//
-// Go cannot share an internal package between sim and cmd, so each has this file. A test keeps the two equal.
 package depth
 
 import (

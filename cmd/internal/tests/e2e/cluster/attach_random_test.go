@@ -143,6 +143,9 @@ func wantTimesOfSimulator(t *testing.T, rule, body, simulated string) {
 }
 
 func TestScriptOnClusterIsRefusedOrAgreesWithSimulator(t *testing.T) {
+	if testing.Short() {
+		t.Skip("NOT RUN with -short: it plays many runs")
+	}
 	t.Parallel()
 	seeds := depth.Seeds(uint64(30))
 	if testing.Short() {
