@@ -147,11 +147,7 @@ func TestScriptOnClusterIsRefusedOrAgreesWithSimulator(t *testing.T) {
 		t.Skip("NOT RUN with -short: it plays many runs")
 	}
 	t.Parallel()
-	seeds := depth.Seeds(uint64(30))
-	if testing.Short() {
-		seeds = seeds[:1]
-	}
-	for _, seed := range seeds {
+	for _, seed := range depth.Seeds(uint64(30)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			random := rand.New(rand.NewPCG(seed, 1))
