@@ -8,8 +8,8 @@ import (
 	"github.com/parley-sim/parley/scenarios/model"
 )
 
-// documentKinds has the values of Document.Kind. Programs compare them, so they do not follow the wording of errors.
-var documentKinds = [...]string{"an empty value", "a word", "a list", "a mapping"}
+// documentKinds has the kind of a document for each kind of node.
+var documentKinds = [...]model.DocumentKind{model.DocumentEmpty, model.DocumentWord, model.DocumentList, model.DocumentMapping}
 
 // ReadDocument reads a YAML text. The error is an [*model.Errors].
 func ReadDocument(file string, src []byte) (d *model.Document, err error) {

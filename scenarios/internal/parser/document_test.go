@@ -6,18 +6,19 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios/internal/parser"
+	"github.com/parley-sim/parley/scenarios/model"
 )
 
-func TestDocumentKindsStayAsDocumented(t *testing.T) {
+func TestDocumentKinds(t *testing.T) {
 	d, err := parser.ReadDocument("-", []byte("a:\nb: word\nc: [1]\nd: {e: 1}\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	var got []string
+	var got []model.DocumentKind
 	for _, item := range d.Items {
 		got = append(got, item.Kind)
 	}
-	if want := []string{"an empty value", "a word", "a list", "a mapping"}; !slices.Equal(got, want) {
+	if want := []model.DocumentKind{model.DocumentEmpty, model.DocumentWord, model.DocumentList, model.DocumentMapping}; !slices.Equal(got, want) {
 		t.Errorf("got the kinds %q, want %q", got, want)
 	}
 }

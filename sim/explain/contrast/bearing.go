@@ -33,19 +33,10 @@ func (x *comparison) dependsOn(plan string) bool {
 		related = append(related, awaitedPlans(r.Scenario, x.plan)...)
 		if a := r.outcome.View.Agreement; a != nil {
 			related = append(related, account.Successor(a))
-			related = append(related, plansIn(a.WaitsFor...)...)
+			related = append(related, terms.PlansIn(nil, a.WaitsFor...)...)
 		}
 	}
 	return slices.Contains(related, plan)
-}
-
-// plansIn returns the plans that some conditions name.
-func plansIn(conditions ...terms.Condition) (ids []string) {
-	for _, c := range conditions {
-		ids = append(ids, c.Plan, c.To, c.Violated)
-		ids = slices.Concat(ids, plansIn(c.All...), plansIn(c.Any...))
-	}
-	return ids
 }
 
 // awaitedPlans returns the plans that are named by the "when" of the steps with a move on a plan.
@@ -54,7 +45,7 @@ func awaitedPlans(s *model.Scenario, plan string) (ids []string) {
 	addTrigger = func(e model.Expectation) {
 		ids = append(ids, e.Plan)
 		if e.Condition != nil {
-			ids = append(ids, plansIn(*e.Condition)...)
+			ids = append(ids, terms.PlansIn(nil, *e.Condition)...)
 		}
 		for _, part := range e.Parts() {
 			addTrigger(part)
@@ -66,7 +57,7 @@ func awaitedPlans(s *model.Scenario, plan string) (ids []string) {
 		case step.Trigger != nil:
 			addTrigger(*step.Trigger)
 		case step.When != nil:
-			ids = append(ids, plansIn(*step.When)...)
+			ids = append(ids, terms.PlansIn(nil, *step.When)...)
 		}
 	}
 	return ids

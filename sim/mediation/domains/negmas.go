@@ -31,7 +31,7 @@ func classOf(n *node) string {
 func (c *contents) negMAS(f *file, n *node) {
 	if strings.Contains(strings.ToLower(classOf(n)), "fun") {
 		c.negmasParty(f, f.name, withoutExtension(f.name), n)
-	} else if space := n.get("outcome_space").or(n); space.get("issues").Kind == "a list" {
+	} else if space := n.get("outcome_space").or(n); space.get("issues").Kind == model.DocumentList {
 		c.domains = append(c.domains, negmasDomain(f, space, c.options))
 	}
 	for i, u := range n.get("ufuns").Items {
@@ -43,7 +43,7 @@ func (c *contents) negMAS(f *file, n *node) {
 // this function for messages, such as "party.yml: ufuns[0]".
 func (c *contents) negmasParty(f *file, where, name string, n *node) {
 	p := &party{file: f.name, name: cmp.Or(n.text("name"), name)}
-	if space := n.get("outcome_space").or(n.get("ufun", "outcome_space")); space.get("issues").Kind == "a list" {
+	if space := n.get("outcome_space").or(n.get("ufun", "outcome_space")); space.get("issues").Kind == model.DocumentList {
 		p.own = negmasDomain(f, space, c.options)
 	}
 	p.read = func(d *Domain) (*Profile, error) {
@@ -126,7 +126,7 @@ func (n *node) byIssue(key, fallback string, issues []Issue) (*node, error) {
 	list := n.get(key)
 	m := &node{Items: list.Items}
 	switch {
-	case list.Kind == "a mapping":
+	case list.Kind == model.DocumentMapping:
 		return list, nil
 	case !list.exists():
 		m.Items = slices.Repeat([]*model.Document{{Text: fallback}}, len(issues))

@@ -126,7 +126,7 @@ func readYAML(file string, src []byte) (*node, error) {
 func splitNumber(d *model.Document) (key, number string) {
 	isDigits := func(s string) bool { return s != "" && strings.Trim(s, "0123456789") == "" }
 	for i, x := range d.Items {
-		if i > 0 && d.Keys != nil && x.Kind == "an empty value" && isDigits(d.Keys[i]) && isDigits(strings.TrimPrefix(d.Items[i-1].Text, "-")) {
+		if i > 0 && d.Keys != nil && x.Kind == model.DocumentEmpty && isDigits(d.Keys[i]) && isDigits(strings.TrimPrefix(d.Items[i-1].Text, "-")) {
 			return d.Keys[i-1], d.Items[i-1].Text + "," + d.Keys[i]
 		}
 		if key, number = splitNumber(x); number != "" {
@@ -167,8 +167,8 @@ func texts(values []*model.Document) ([]string, error) {
 	all := make([]string, len(values))
 	for i, x := range values {
 		switch all[i] = x.Text; x.Kind {
-		case "a word":
-		case "an empty value":
+		case model.DocumentWord:
+		case model.DocumentEmpty:
 			return nil, errors.New("empty value; expected a string or a number")
 		default:
 			return nil, fmt.Errorf("expected a string or a number, got %s", x.Kind)

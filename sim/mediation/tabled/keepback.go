@@ -89,7 +89,7 @@ func (t *Table) draft(plan string, d terms.Draft) terms.Draft {
 			d.Terms = append(d.Terms, terms.Setting{Term: x.ID, Value: gapOf(plan)})
 		}
 	}
-	return names(t.lists.option).draft(d)
+	return names(t.lists.option).rewriter().Draft(d)
 }
 
 // withOptions returns a move in which all that is kept back is an option.

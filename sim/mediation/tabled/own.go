@@ -36,18 +36,16 @@ func HasVote(c *terms.Charter, d *terms.Draft, capital string) bool {
 // showPosition lets the version name the reader's own column: its position, what it needs or accepts,
 // and the articles of its red lines. The options that these list can be the positions of others.
 func (t *Table) showPosition(p *model.Policy) {
-	show := names(t.show)
-	for _, x := range t.position {
-		show.setting(x)
-	}
+	show := names(t.show).rewriter()
+	show.Text(t.position)
 	if t.position == nil || p == nil {
 		return
 	}
 	isKeptOut := func(x terms.Test) bool { return t.isKeptOut(x.Term) }
-	show.tests(slices.DeleteFunc(slices.Concat(slices.Concat(p.Needs, p.Accepts)...), isKeptOut))
+	show.Tests(slices.DeleteFunc(slices.Concat(slices.Concat(p.Needs, p.Accepts)...), isKeptOut))
 	for _, line := range p.RedLines {
 		if cut := terse.Each(line, t.cutTest); !slices.ContainsFunc(cut, isEmpty) {
-			show.tests(cut)
+			show.Tests(cut)
 		}
 	}
 }

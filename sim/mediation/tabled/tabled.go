@@ -95,7 +95,7 @@ func New(whole *model.Scenario, reader string) *Table {
 	t := &Table{shown: set{}, needed: set{}, working: set{}, reader: reader, numbers: map[string][]terms.Number{}, ids: map[name]string{}}
 	for _, p := range whole.Plans {
 		if p.Working {
-			names(t.working.add).draft(p.Draft)
+			names(t.working.add).rewriter().Draft(p.Draft)
 		}
 	}
 	t.own, t.durations = partyOf(whole, reader), map[string][]terms.Value{}
@@ -160,7 +160,7 @@ func (t *Table) Cut(s *model.Scenario) {
 	for _, m := range t.moves {
 		t.note(t.withOptions(m.Move), m.byPolicy)
 	}
-	t.position = terse.Each(t.position, names(t.lists.option).setting)
+	t.position = names(t.lists.option).rewriter().Text(t.position)
 	t.dropUnits(s)
 	s.Charter.Terms = terse.Each(s.Charter.Terms, t.addOptions)
 	s.Parties = terse.Each(s.Parties, func(p model.Party) model.Party {
@@ -175,7 +175,7 @@ func (t *Table) Cut(s *model.Scenario) {
 	t.cutTerms(s)
 	s.Parties = terse.Each(terse.Each(s.Parties, names(t.rename).party), t.cutWords)
 	s.Plans = terse.Each(s.Plans, func(p model.Plan) model.Plan {
-		p.Draft = names(t.rename).draft(t.draft(p.ID, p.Draft))
+		p.Draft = names(t.rename).rewriter().Draft(t.draft(p.ID, p.Draft))
 		return p
 	})
 	wordings, links := s.Wordings, s.Requirements
@@ -183,13 +183,13 @@ func (t *Table) Cut(s *model.Scenario) {
 	for _, w := range wordings {
 		w.Test = t.withoutBounds(t.lists.test(w.Test))
 		if t.showsAll(w.Test) && !isPrivateOn(t.whole, w.Test.Term, w.Text) {
-			s.Wordings = append(s.Wordings, model.Wording{Test: names(t.rename).test(w.Test), Text: w.Text})
+			s.Wordings = append(s.Wordings, model.Wording{Test: names(t.rename).rewriter().Test(w.Test), Text: w.Text})
 		}
 	}
 	for _, r := range links {
 		r.If, r.Then = t.lists.tests(r.If), t.lists.tests(r.Then)
 		if t.showsAll(slices.Concat(r.If, r.Then)...) {
-			s.Requirements = append(s.Requirements, model.Requirement{If: names(t.rename).tests(r.If), Then: names(t.rename).tests(r.Then)})
+			s.Requirements = append(s.Requirements, model.Requirement{If: names(t.rename).rewriter().Tests(r.If), Then: names(t.rename).rewriter().Tests(r.Then)})
 		}
 	}
 }
@@ -207,7 +207,7 @@ func (t *Table) Move(m terms.Move) terms.Move {
 }
 
 // Position returns the position that is assumed of the reader, as the version has it.
-func (t *Table) Position() []terms.Setting { return terse.Each(t.position, names(t.rename).setting) }
+func (t *Table) Position() []terms.Setting { return names(t.rename).rewriter().Text(t.position) }
 
 // Term returns the id of an article in the version, or "" if that does not have it.
 func (t *Table) Term(id string) string { return t.ids[name{term: id}] }

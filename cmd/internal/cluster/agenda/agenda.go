@@ -32,7 +32,7 @@ func found(s *model.Scenario, src []byte, plansOf func(*model.Scenario) []model.
 		return s
 	}
 	named := map[string]bool{}
-	note := Rewriter{Term: func(id string) string {
+	note := terms.Rewriter{Term: func(id string) string {
 		named[id] = true
 		return id
 	}}
@@ -73,13 +73,13 @@ func withRulesOf(stored *terms.Charter, s *model.Scenario) *model.Scenario {
 }
 
 // rewriterOnto gives the terms and values of a file the names that they have on an open agenda.
-func rewriterOnto(open *terms.Charter, s *model.Scenario) Rewriter {
+func rewriterOnto(open *terms.Charter, s *model.Scenario) terms.Rewriter {
 	words, names := wording.WordsOf(&s.Charter), map[string]string{}
 	known := NamesIn(open)
 	for _, t := range s.Charter.Terms {
 		names[t.ID] = known.Called(t.Name())
 	}
-	r := Rewriter{Term: func(id string) string { return names[id] }}
+	r := terms.Rewriter{Term: func(id string) string { return names[id] }}
 	r.Value = func(id string, v terms.Value) terms.Value {
 		switch {
 		case !TakesWords(open, names[id]):
@@ -162,7 +162,7 @@ func Spellings(c *terms.Charter, id, words string) []string {
 // Uncomputable returns a term of words that a condition of the draft compares or adds up, or "". It could never hold.
 func Uncomputable(c *terms.Charter, d terms.Draft) (term string) {
 	comparisons := []terms.Op{terms.OpLess, terms.OpAtMost, terms.OpMore, terms.OpAtLeast}
-	Rewriter{Condition: func(x *terms.Condition) {
+	terms.Rewriter{Visit: func(x *terms.Condition) {
 		switch {
 		case x.TotalAtLeast > 0 && TakesWords(c, x.Pledged):
 			term = x.Pledged

@@ -10,17 +10,12 @@ import (
 // Listed returns the plans that all capitals can read: all but the working plans that no listed plan names.
 func Listed(s *model.Scenario) []model.Plan {
 	listed := &model.Scenario{Plans: slices.DeleteFunc(slices.Clone(s.Plans), func(p model.Plan) bool { return p.Working })}
-	list := func(ids ...string) {
-		for _, id := range ids {
+	for i := 0; i < len(listed.Plans); i++ { // the list can grow
+		for _, id := range listed.Plans[i].Draft.Plans(s.PlanOfStep) {
 			if p := s.Plan(id); p != nil && listed.Plan(id) == nil {
 				listed.Plans = append(listed.Plans, *p)
 			}
 		}
-	}
-	follow := Rewriter{Condition: func(c *terms.Condition) { list(c.Plan, c.To, c.Violated, s.PlanOfStep(c.Step)) }}
-	for i := 0; i < len(listed.Plans); i++ { // the list can grow
-		follow.Draft(listed.Plans[i].Draft)
-		list(listed.Plans[i].Draft.Replaces...)
 	}
 	return listed.Plans
 }
@@ -35,7 +30,7 @@ type Extra struct {
 // Unlisted returns the terms and values of a fixed agenda that no listed plan has.
 func Unlisted(s *model.Scenario) (all []Extra) {
 	named, used := map[string]bool{}, map[string][]terms.Value{}
-	note := Rewriter{Term: func(id string) string {
+	note := terms.Rewriter{Term: func(id string) string {
 		named[id] = true
 		return id
 	}, Value: func(id string, v terms.Value) terms.Value {

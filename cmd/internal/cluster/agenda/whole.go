@@ -15,33 +15,32 @@ func Whole(live *terms.Charter, file *model.Scenario) *model.Scenario {
 	}
 	s := *file
 	s.Charter.Edition, s.Charter.Terms = live.Edition, slices.Clone(live.Terms)
-	r := rewriterOnto(live, file)
+	r := rewriter{rewriterOnto(live, file)}
 	for _, t := range file.Charter.Terms {
-		Meet(&s.Charter, []terms.Setting{{Term: r.term(t.ID)}})
+		Meet(&s.Charter, []terms.Setting{{Term: r.RewriteTerm(t.ID)}})
 	}
 	s.Plans = onto(live, file).Plans
 	s.Script = terse.Each(s.Script, r.step)
 	s.Expect = terse.Each(s.Expect, r.expectation)
 	s.Parties = terse.Each(s.Parties, r.party)
 	s.Requirements = terse.Each(s.Requirements, func(x model.Requirement) model.Requirement {
-		x.If, x.Then = r.tests(x.If), r.tests(x.Then)
+		x.If, x.Then = r.Tests(x.If), r.Tests(x.Then)
 		return x
 	})
 	return &s
 }
 
-func (r Rewriter) test(t terms.Test) terms.Test { return *r.condition(terms.Condition{Test: &t}).Test }
+// rewriter also copies the parts of a scenario.
+type rewriter struct{ terms.Rewriter }
 
-func (r Rewriter) tests(all []terms.Test) []terms.Test { return terse.Each(all, r.test) }
-
-func (r Rewriter) expectation(e model.Expectation) model.Expectation {
-	e.Terms, e.Condition = r.tests(e.Terms), r.optional(e.Condition)
+func (r rewriter) expectation(e model.Expectation) model.Expectation {
+	e.Terms, e.Condition = r.Tests(e.Terms), r.Condition(e.Condition)
 	e.All, e.Any = terse.Each(e.All, r.expectation), terse.Each(e.Any, r.expectation)
 	return e
 }
 
-func (r Rewriter) step(s model.Step) model.Step {
-	s.When = r.optional(s.When)
+func (r rewriter) step(s model.Step) model.Step {
+	s.When = r.Condition(s.When)
 	if s.Move != nil {
 		s.Move = r.Move(*s.Move)
 	}
@@ -54,9 +53,9 @@ func (r Rewriter) step(s model.Step) model.Step {
 	return s
 }
 
-func (r Rewriter) party(p model.Party) model.Party {
+func (r rewriter) party(p model.Party) model.Party {
 	p.Scores = terse.Each(p.Scores, func(x model.Score) model.Score {
-		return model.Score{Term: r.term(x.Term), Test: r.test(x.Test), Points: x.Points}
+		return model.Score{Term: r.RewriteTerm(x.Term), Test: r.Test(x.Test), Points: x.Points}
 	})
 	if p.Policy != nil {
 		p.Policy = new(r.policy(*p.Policy))
@@ -64,16 +63,16 @@ func (r Rewriter) party(p model.Party) model.Party {
 	return p
 }
 
-func (r Rewriter) policy(p model.Policy) model.Policy {
+func (r rewriter) policy(p model.Policy) model.Policy {
 	for _, limits := range []*[][]terms.Test{&p.RedLines, &p.Needs, &p.Accepts, &p.Unsure.RedLines, &p.Unsure.Needs} {
-		*limits = terse.Each(*limits, r.tests)
+		*limits = terse.Each(*limits, r.Tests)
 	}
-	p.Unsure.Scores = terse.Each(p.Unsure.Scores, r.term)
+	p.Unsure.Scores = terse.Each(p.Unsure.Scores, r.RewriteTerm)
 	p.Joins = terse.Each(p.Joins, func(j model.Join) model.Join {
 		if j.Value != nil {
-			j.Value = new(r.value(j.Term, *j.Value))
+			j.Value = new(r.RewriteValue(j.Term, *j.Value))
 		}
-		j.Term, j.Requires = r.term(j.Term), terse.Each(j.Requires, r.condition)
+		j.Term, j.Requires = r.RewriteTerm(j.Term), r.Conditions(j.Requires)
 		return j
 	})
 	return p

@@ -67,7 +67,7 @@ func drawOffer(random *rand.Rand) terms.Move {
 func offersIn(record []terms.Entry, charter *terms.Charter) (all []map[string]string) {
 	for _, m := range movesIn(record) {
 		words := map[string]string{}
-		agenda.Rewriter{Value: func(term string, v terms.Value) terms.Value {
+		terms.Rewriter{Value: func(term string, v terms.Value) terms.Value {
 			words[charter.Term(term).Name()] = v.Choice
 			return v
 		}}.Move(m)

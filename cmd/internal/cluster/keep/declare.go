@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/parley-sim/parley/cmd/internal/cluster/agenda"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -23,9 +22,9 @@ type declarations struct {
 
 // declare rewrites the plans and the moves of an open agenda for a file, and gives its charter their terms.
 // The result rewrites a text of the cluster in the same way.
-func declare(file *model.Scenario, acts []act) agenda.Rewriter {
+func declare(file *model.Scenario, acts []act) terms.Rewriter {
 	if !file.Charter.Rules().HasOpenAgenda() {
-		return agenda.Rewriter{}
+		return terms.Rewriter{}
 	}
 	d := &declarations{open: new(file.Charter), byName: map[string]*terms.Term{}, taken: map[string]bool{}}
 	for _, p := range file.Plans {
@@ -34,7 +33,7 @@ func declare(file *model.Scenario, acts []act) agenda.Rewriter {
 			d.taken[idKey(step.ID)] = true
 		}
 	}
-	r := agenda.Rewriter{Term: func(name string) string { return d.term(name).ID }, Value: d.allow}
+	r := terms.Rewriter{Term: func(name string) string { return d.term(name).ID }, Value: d.allow}
 	for i, a := range acts {
 		if a.move != nil && !a.isLeftOut {
 			acts[i].move = r.Move(*a.move)
@@ -50,7 +49,7 @@ func declare(file *model.Scenario, acts []act) agenda.Rewriter {
 		}
 		file.Charter.Terms = append(file.Charter.Terms, *t)
 	}
-	return agenda.Rewriter{Term: r.Term}
+	return terms.Rewriter{Term: r.Term}
 }
 
 func idKey(id string) string { return strings.ReplaceAll(strings.ToLower(id), "_", "-") }

@@ -27,20 +27,17 @@ func plansOf(acts []act, charter *terms.Charter, written []model.Plan) *model.Sc
 			s.need(a.move.Plan)
 		}
 		if a.move != nil && a.move.If != nil {
-			s.needFor(*a.move.If)
+			s.need(terms.PlansIn(s.written.PlanOfStep, *a.move.If)...)
 		}
 	}
 	s.complete()
 	return &s.Scenario
 }
 
-// complete adds the plans that others replace, or name in their conditions.
+// complete adds the plans that others name.
 func (s *shelf) complete() {
 	for i := 0; i < len(s.Plans); i++ { // the list can grow
-		s.needFor(conditionsOf(&s.Plans[i].Draft)...)
-		for _, id := range s.Plans[i].Draft.Replaces {
-			s.need(id)
-		}
+		s.need(s.Plans[i].Draft.Plans(s.written.PlanOfStep)...)
 	}
 }
 
@@ -50,35 +47,15 @@ func (s *shelf) add(id string, d terms.Draft) {
 	}
 }
 
-// need adds a plan that may not have been proposed. If its text is not known, it has none.
-func (s *shelf) need(id string) {
-	if p := s.written.Plan(id); p != nil {
-		s.add(id, p.Draft)
-	} else if len(s.Charter.Procedures) > 0 {
-		s.add(id, terms.Draft{Procedure: s.Charter.Procedures[0].Name})
-	}
-}
-
-func (s *shelf) needFor(all ...terms.Condition) {
-	for _, c := range all {
-		for _, id := range []string{c.Plan, c.To, c.Violated, s.written.PlanOfStep(c.Step)} {
-			s.need(id)
-		}
-		s.needFor(slices.Concat(c.All, c.Any)...)
-	}
-}
-
-func conditionsOf(d *terms.Draft) []terms.Condition {
-	all := slices.Clone(d.Requires)
-	for _, l := range d.LongestOf {
-		if l.While != nil {
-			all = append(all, *l.While)
+// need adds plans that may not have been proposed. If the text of one is not known, it has none.
+func (s *shelf) need(ids ...string) {
+	for _, id := range ids {
+		if p := s.written.Plan(id); p != nil {
+			s.add(id, p.Draft)
+		} else if len(s.Charter.Procedures) > 0 {
+			s.add(id, terms.Draft{Procedure: s.Charter.Procedures[0].Name})
 		}
 	}
-	for _, step := range d.Steps {
-		all = append(all, step.Requires...)
-	}
-	return all
 }
 
 // leaveOutBadReplacements leaves out the proposals whose "replaces" could make the file invalid, as a cycle would:

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/parley-sim/parley/cmd/internal/cluster/agenda"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -122,7 +121,7 @@ func (all tries) replacingLastTries(m terms.Move) *terms.Move {
 }
 
 func (all tries) addressed(typed *terms.Move, to *try) *terms.Move {
-	m := agenda.Rewriter{Condition: func(c *terms.Condition) {
+	m := terms.Rewriter{Visit: func(c *terms.Condition) {
 		for _, id := range []*string{&c.Plan, &c.To, &c.Violated} {
 			if of := all[*id]; *id == typed.Plan {
 				*id = to.id

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
-	"github.com/parley-sim/parley/cmd/internal/cluster/agenda"
 	"github.com/parley-sim/parley/cmd/internal/cluster/notes"
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
@@ -74,7 +73,7 @@ func Cluster(record []terms.Entry, noted []notes.Note, written []model.Plan) (*T
 }
 
 // noteEnds notes how each try has ended on the cluster, with the ids of the file.
-func (t *Typed) noteEnds(all tries, ids agenda.Rewriter) {
+func (t *Typed) noteEnds(all tries, ids terms.Rewriter) {
 	for _, v := range t.state.Plans() {
 		for _, x := range all[v.ID] {
 			end := x.end

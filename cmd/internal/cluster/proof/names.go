@@ -67,9 +67,9 @@ func withExcerpts(a terms.Agreement) *terms.Agreement {
 	a.Steps, a.Violations, a.Reports = slices.Clone(a.Steps), slices.Clone(a.Violations), slices.Clone(a.Reports)
 	for i := range a.Steps {
 		x := &a.Steps[i]
-		x.ID, x.Title, x.WaitsFor = Label(x.ID), "", labelled(x.WaitsFor)
+		x.ID, x.Title, x.WaitsFor = Label(x.ID), "", labeller.Conditions(x.WaitsFor)
 	}
-	a.WaitsFor, a.While = labelled(a.WaitsFor), labelled(a.While)
+	a.WaitsFor, a.While = labeller.Conditions(a.WaitsFor), labeller.Conditions(a.While)
 	for i := range a.Violations {
 		a.Violations[i].Text = excerpt(a.Violations[i].Text)
 	}
@@ -91,23 +91,12 @@ func labels(ids []string, label func(string) string) (all []string) {
 	return all
 }
 
-// labelled returns a copy of conditions in which the ids of plans are labels: a proposer chooses them.
-func labelled(conditions []terms.Condition) (all []terms.Condition) {
-	for _, c := range conditions {
-		for _, id := range []*string{&c.Plan, &c.To, &c.Violated} {
-			if *id != "" {
-				*id = planLabel(*id)
-			}
-		}
-		c.Is, c.All, c.Any = excerpt(c.Is), labelled(c.All), labelled(c.Any)
-		all = append(all, c)
-	}
-	return all
-}
+// labeller replaces the ids of plans with labels, since a proposer chooses them.
+var labeller = terms.Rewriter{Plan: planLabel, Visit: func(c *terms.Condition) { c.Is = excerpt(c.Is) }}
 
 // condition writes as a clause that all of some conditions hold.
 func condition(w wording.Words, all ...terms.Condition) string {
-	return w.Condition(terms.Condition{All: labelled(all)})
+	return w.Condition(terms.Condition{All: labeller.Conditions(all)})
 }
 
 // charter returns a copy of the charter in which no two capitals have the same name. Those who admit a capital choose

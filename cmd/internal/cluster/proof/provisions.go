@@ -1,8 +1,6 @@
 package proof
 
 import (
-	"slices"
-
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -28,16 +26,10 @@ func (g *page) describeProvisions(d *terms.Draft) {
 
 // withLabels returns a copy of a draft with labels for its ids, and with excerpts of its titles.
 func withLabels(d terms.Draft) *terms.Draft {
-	d.Requires, d.LongestOf, d.Steps = labelled(d.Requires), slices.Clone(d.LongestOf), slices.Clone(d.Steps)
-	d.Replaces = labels(d.Replaces, planLabel)
-	for i, l := range d.LongestOf {
-		if l.While != nil {
-			d.LongestOf[i].While = &labelled([]terms.Condition{*l.While})[0]
-		}
-	}
+	d = labeller.Draft(d)
 	for i := range d.Steps {
 		x := &d.Steps[i]
-		x.ID, x.Title, x.Requires = Label(x.ID), excerpt(x.Title), labelled(x.Requires)
+		x.ID, x.Title = Label(x.ID), excerpt(x.Title)
 	}
 	return &d
 }

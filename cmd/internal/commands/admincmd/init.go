@@ -130,7 +130,7 @@ const unlistedRefusal = `init: every capital could read these parts of %s, which
 // withheldText names, a line each, the terms, values and titles of shared plans that a redacted copy would withhold.
 func withheldText(s *model.Scenario) (lines string) {
 	named := map[string]bool{}
-	note := agenda.Rewriter{Term: func(id string) string {
+	note := terms.Rewriter{Term: func(id string) string {
 		named[id] = true
 		return id
 	}}

@@ -147,11 +147,11 @@ func oneLine(d *model.Document) string {
 		}
 	}
 	switch d.Kind {
-	case "a mapping":
+	case model.DocumentMapping:
 		return "{" + strings.Join(items, ", ") + "}"
-	case "a list":
+	case model.DocumentList:
 		return "[" + strings.Join(items, ", ") + "]"
-	case "a word":
+	case model.DocumentWord:
 		return asYAML(d.Text)
 	}
 	return "null"

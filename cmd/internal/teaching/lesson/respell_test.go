@@ -28,7 +28,7 @@ func plainValue(d *model.Document) any {
 			keys[d.Keys[i]] = list[i]
 		}
 	}
-	return map[string]any{"a word": d.Text, "a list": list, "a mapping": keys}[d.Kind]
+	return map[model.DocumentKind]any{model.DocumentWord: d.Text, model.DocumentList: list, model.DocumentMapping: keys}[d.Kind]
 }
 
 // A respelling writes the lines of a script in another way.

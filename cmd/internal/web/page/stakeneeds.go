@@ -10,15 +10,12 @@ import (
 )
 
 // ownConditions names the plan in its conditions, so that a state can judge them alone.
-func ownConditions(all []terms.Condition, plan string) (own []terms.Condition) {
-	for _, c := range all {
-		c.All, c.Any = ownConditions(c.All, plan), ownConditions(c.Any, plan)
+func ownConditions(all []terms.Condition, plan string) []terms.Condition {
+	return terms.Rewriter{Visit: func(c *terms.Condition) {
 		if len(c.Consented)+len(c.Bound) > 0 || c.Test != nil {
 			c.To = cmp.Or(c.To, plan)
 		}
-		own = append(own, c)
-	}
-	return own
+	}}.Conditions(all)
 }
 
 // takeNeeds notes how far each requirement is met after an entry.
