@@ -66,8 +66,7 @@ func quietUntil(r *sim.Report, place int) (time.Duration, bool) {
 			return 0, false
 		case it.Move != nil && isPlayedFault(begin, badLinks...):
 			return 0, false
-		case isPlayedFault(&it, model.FaultRelease) && begin.Fault.Kind == model.FaultHold,
-			isPlayedFault(&it, model.FaultHeal):
+		case it.Kind == sim.ItemFault && it.Failed == "" && it.Fault.Kind.Ends(begin.Fault.Kind):
 			hasAllNodes := it.Fault.Capitals == nil || slices.Equal(it.Fault.Capitals, begin.Fault.Capitals)
 			hasSameLinks := it.Fault.Links != nil && slices.Equal(it.Fault.Links, begin.Fault.Links)
 			isWhole := it.Fault.Links == nil && hasAllNodes || hasSameLinks

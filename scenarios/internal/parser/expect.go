@@ -95,7 +95,7 @@ func (p *Parser) meansNobody(v syntax.Value) bool {
 // rejectExpectation rejects an expectation that has none of the keys in expectationKinds.
 func (p *Parser) rejectExpectation(v syntax.Value) {
 	subjects := append(slices.Clone(expectationKinds), "consented", "any", "all")
-	known := slices.Concat(subjects, raftKeys)
+	known := slices.Concat(subjects, syntax.RaftKeys)
 	for _, kind := range expectationKinds {
 		known = append(known, syntax.KeysOf[kind+"Expectation"]...)
 	}
@@ -128,7 +128,7 @@ func (p *Parser) rejectExpectation(v syntax.Value) {
 		x.Text, x.Choices = "incomplete expectation", choices+message.CommaList(subjects)
 	} else {
 		x.Text = "unknown expectation " + message.Quote(key.Text)
-		x.Choices = "; use a term or one of these keys: " + message.CommaList(syntax.Union(subjects, raftKeys...))
+		x.Choices = "; use a term or one of these keys: " + message.CommaList(syntax.Union(subjects, syntax.RaftKeys...))
 	}
 	p.RejectWithSheet(v, x)
 }

@@ -16,11 +16,6 @@ import (
 // sideMarks can stand between the sides of a partition: a b / c d.
 const sideMarks = "/|"
 
-// DetailFlag returns the flag that says how bad a fault is, or "". It has the name of that key in a script.
-func DetailFlag(kind model.FaultKind) string {
-	return map[model.FaultKind]string{model.FaultSlow: "by", model.FaultDrop: "rate"}[kind]
-}
-
 // FormError says that a fault has too few or too many parts, so that an example helps.
 type FormError struct{ error }
 
@@ -40,7 +35,7 @@ func (l *Line) readFault(c *cli.Context) error {
 			return FormError{err}
 		}
 	}
-	if flag := DetailFlag(kind); flag != "" {
+	if flag := kind.Traits().Detail; flag != "" {
 		l.Detail = unquoted(c.String(flag))
 		if l.Detail == "" && !strings.Contains(l.Subject, "{") { // a mapping can have the key inside
 			return FormError{fmt.Errorf("missing --%s", flag)}
@@ -111,7 +106,7 @@ func checkSides(kind model.FaultKind, sides [][]string) error {
 		return errors.New("expected two or more sides, each a comma-separated list of capitals")
 	case kind == model.FaultCut && names != 2 && !slices.Equal(all, []string{"everything"}):
 		return errors.New(`expected the two ends of a link (to cut all of a node's links, use "isolate")`)
-	case DetailFlag(kind) != "" && (names == 0 || names > 2):
+	case kind.Traits().Detail != "" && (names == 0 || names > 2):
 		return errors.New("expected the two ends of a link, or one capital for all its links")
 	case names == 0 && (kind == model.FaultCrash || kind == model.FaultIsolate):
 		return errors.New(`expected a capital or "leader"`)

@@ -177,14 +177,14 @@ func (s *story) addFault(f *model.Fault, at terms.Instant) {
 	if f.Kind.Repairs() {
 		at = max(at, s.lostAt+1) // a fault that is over in the second of a move would not be told as its cause
 	}
-	switch f.Kind {
-	case model.FaultCut, model.FaultIsolate, model.FaultPartition, model.FaultHeal:
+	switch t := f.Kind.Traits(); {
+	case t.Cuts, f.Kind.Ends(model.FaultCut):
 		for _, link := range f.AffectedLinks(s.members) {
-			s.cut[[2]string{link.From, link.To}] = f.Kind != model.FaultHeal
+			s.cut[[2]string{link.From, link.To}] = t.Cuts
 		}
-	case model.FaultCrash:
+	case t.StopsNode:
 		s.crashed = append(s.crashed, f.Capitals...)
-	case model.FaultRestart:
+	case f.Kind.RepairsNodes():
 		s.crashed = slices.DeleteFunc(s.crashed, func(id string) bool { return slices.Contains(f.Capitals, id) })
 	}
 	s.add(act{at: at, fault: f})

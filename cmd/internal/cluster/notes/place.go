@@ -146,15 +146,16 @@ func withoutIdleRepairs(all []Note) (kept []Note) {
 	for _, n := range all {
 		switch f := n.Fault; {
 		case f == nil:
-		case f.Kind == model.FaultCrash:
+		case f.Kind.Traits().StopsNode:
 			crashed = append(without(crashed, f.Capitals), f.Capitals...)
-		case f.Kind == model.FaultRestart:
+		case f.Kind.RepairsNodes():
 			back := without(crashed, n.Down)
 			if len(back) == 0 {
 				continue
 			}
 			n.Fault, crashed = &model.Fault{Kind: f.Kind, Capitals: back}, without(crashed, back)
-		case f.Kind != model.FaultHeal:
+		case !f.Kind.Traits().OnLinks:
+		case !f.Kind.Repairs():
 			hasBadLinks = true
 		case !hasBadLinks:
 			continue

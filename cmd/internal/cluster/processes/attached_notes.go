@@ -1,8 +1,6 @@
 package processes
 
 import (
-	"slices"
-
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
@@ -57,8 +55,7 @@ func (w *attached) asTyped(it *sim.Item) []*model.Fault {
 	if it.Kind != sim.ItemFault || it.Failed != "" {
 		return nil
 	}
-	breaksNothing := []model.FaultKind{model.FaultChair, model.FaultTimeout, model.FaultRelease}
-	if slices.Contains(breaksNothing, it.Fault.Kind) {
+	if it.Fault.Kind.Elects() || it.Fault.Kind == model.FaultRelease { // a running cluster has no hold to release
 		return nil
 	}
 	all := []*model.Fault{it.Fault}

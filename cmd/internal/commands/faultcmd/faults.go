@@ -47,7 +47,7 @@ func FaultCommands(e *console.Env) (all []*cli.Command) {
 		var own []cli.Flag
 		detail, hasDetail := faultDetails[x.kind]
 		if hasDetail {
-			own = append(own, &cli.StringFlag{Name: typed.DetailFlag(x.kind), Usage: detail})
+			own = append(own, &cli.StringFlag{Name: x.kind.Traits().Detail, Usage: detail})
 		}
 		all = append(all, &cli.Command{
 			Name: string(x.kind), Usage: x.usage, ArgsUsage: x.arguments, Flags: console.WithText(connect.ClusterFlags(own...)...),
@@ -121,10 +121,10 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 	}
 	note := connect.BeginNote(ctx, s.Client, connect.ClockOf(s.Config))
 	var done string
-	if kind == model.FaultCrash || kind == model.FaultRestart {
-		done, err = crashOrRestart(ctx, e, c, s, conference, f)
-	} else {
+	if kind.Traits().OnLinks {
 		done, err = changeLines(ctx, c, s, conference, f)
+	} else {
+		done, err = crashOrRestart(ctx, e, c, s, conference, f)
 	}
 	if errors.As(err, &partlyDone{}) && len(f.Capitals) > 0 {
 		connect.NoteFault(e, s, note, f, s.AwaitNetwork(ctx, (*host.Network).Settled))

@@ -188,15 +188,13 @@ func whyUnchanged(conference *host.Conference, errs []error) string {
 
 // lineFault returns what a fault of lines does to the messages from one capital to some others.
 func lineFault(f *model.Fault, to []string) api.Fault {
-	switch f.Kind {
-	case model.FaultHeal:
-		return api.Fault{Do: api.FaultHeal, To: to}
-	case model.FaultSlow:
+	switch {
+	case f.Kind.Traits().Cuts:
+		return api.Fault{Do: api.FaultCut, To: to}
+	case f.Kind == model.FaultSlow:
 		return api.Fault{Do: api.FaultSlow, To: to, By: f.By.String()}
-	case model.FaultDrop:
-		return api.Fault{Do: api.FaultDrop, To: to, Rate: f.Rate}
 	}
-	return api.Fault{Do: api.FaultCut, To: to}
+	return api.Fault{Do: string(f.Kind), To: to, Rate: f.Rate} // the API names the others as a script does, and refuses what it lacks
 }
 
 // linesDone says what a fault of lines did.
