@@ -10,7 +10,7 @@
 //
 // The machines are real hashicorp/raft nodes. They run in this process on a simulated network
 // (package network), in virtual time (package bubble) or in real time. Or each machine is a process
-// of its own (package cluster). A run can also do without machines: see [Direct]. Package check
+// of its own (see [Cluster]). A run can also do without machines: see [Direct]. Package check
 // checks each run that [Play] finishes. Only the state machine in node/terms decides what is
 // agreed.
 //

@@ -26,6 +26,10 @@ type env struct {
 	capitals []*capital      // in the charter's order
 	byID     map[string]*capital
 
+	// The answers of the [World], which never change. They are read too often to ask each time.
+	hasNodes    bool
+	skipsFaults bool
+
 	now terms.Instant // scenario time; only runner.advanceTo sets it
 
 	// Only the recorder changes these and report.Record. Without Raft, the direct world applies the moves to state.
@@ -41,6 +45,11 @@ func (en *env) raftTime() time.Duration {
 		return 0
 	}
 	return time.Since(en.began)
+}
+
+// firstVoter returns the capital that leads at the start: the first whose node votes in Raft. A valid charter has one.
+func (en *env) firstVoter() *capital {
+	return en.capitals[slices.IndexFunc(en.capitals, func(c *capital) bool { return c.votes })]
 }
 
 // progressed tells the watchdog that the run still makes progress. The watchdog ends runs that

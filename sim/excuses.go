@@ -114,8 +114,8 @@ func (x *excuses) isSilenced(c *capital, v *terms.PlanView) bool {
 	if c.policy == nil && c.program == nil {
 		return false
 	}
-	if w, isModel := x.machines.world.(*direct); isModel && x.brief {
-		w.fail("who has blocked a plan depends on who has heard of it")
+	if x.brief && !x.hasNodes {
+		x.machines.world.NeedNodes("who has blocked a plan depends on who has heard of it")
 		return false
 	}
 	last := x.now

@@ -39,7 +39,7 @@ type Options struct {
 	Watch    func(Event)               // called for every change of machines, lines and scenario time, never concurrently; never with Direct
 	Progress func(done, total float64) // called after each event with the days of scenario time that have passed, and the days of the whole run
 	Programs bool                      // allows the scenario's programs to play capitals
-	World    func(*Run) World          // makes the machines of a Cluster: use cluster.World
+	World    func(*Run) World          // makes the machines of a Cluster; only the parley command has such a world
 
 	// Pause is called between two instants of scenario time, and never with Direct. An error ends the run.
 	// It may wait only in real time.
@@ -148,7 +148,7 @@ func PlayVariant(ctx context.Context, s *model.Scenario, o Options) (*Report, er
 	case o.On == Direct:
 		report, failed = playDirect(ctx, s, seed, o, agents)
 	case o.On == Cluster && o.World == nil:
-		return nil, errors.New("a run on a cluster needs Options.World; use cluster.World")
+		return nil, errors.New("a run on a cluster needs Options.World; to play on real processes, use parley run --on cluster")
 	case o.On == Cluster:
 		play(ctx)
 	default:

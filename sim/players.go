@@ -59,7 +59,7 @@ func (pl *players) consultPolicies() {
 		if c.policy == nil || c.machine == nil {
 			continue
 		}
-		if pl.options.On == Direct && !pl.hasWork(c) {
+		if pl.skipsFaults && !pl.hasWork(c) {
 			c.movesWhenAsked = pl.state.Sequence() + 1
 			continue
 		}

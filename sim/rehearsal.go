@@ -56,7 +56,7 @@ func (rh *rehearsal) useCues(known *cues) { rh.cues = known }
 // prepareCues is called before each fault. Until the first, a run is its own rehearsal. It returns the cues if they
 // apply from now on, and otherwise nil.
 func (rh *rehearsal) prepareCues() *cues {
-	onlyCounts := rh.options.On == directWithFaults && !rh.scenario.AnswersWait
+	onlyCounts := !rh.hasNodes && !rh.scenario.AnswersWait
 	if rh.topology.faulted || onlyCounts {
 		return nil
 	}

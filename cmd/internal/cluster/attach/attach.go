@@ -107,7 +107,7 @@ func Run(ctx context.Context, e *console.Env, folder string, source *inputs.Sour
 	return r, t.aftermath(context.WithoutCancel(ctx), before, err == nil), err
 }
 
-// attachable is what the world of package cluster offers to this package alone.
+// attachable is what the world of package processes offers to this package alone.
 type attachable interface {
 	Attach(c *host.Conference, before *terms.State, start host.StartOptions,
 		note func(f *model.Fault, lost *sim.Played, length int, down, noQuorum []string)) sim.World

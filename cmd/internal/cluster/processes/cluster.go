@@ -51,6 +51,8 @@ func WorldIn(folder string, command []string, prepare func() error) func(*sim.Ru
 
 // cluster is a sim.World of real processes. The comments of sim.World explain its methods.
 type cluster struct {
+	sim.WithNodes
+
 	run      *sim.Run                // connects this world with the runner
 	command  []string                // starts a capital's process: see World
 	folder   string                  // the temporary folder of the conference
