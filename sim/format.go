@@ -21,7 +21,7 @@ func CheckFormat(ctx context.Context, s *model.Scenario, onNodes func(*model.Sce
 		return nil
 	}
 	old, now := s.Format1, s.Format2
-	hasFaults := slices.ContainsFunc(now.Script, func(x model.Step) bool { return x.Fault != nil })
+	hasFaults := now.HasFaults()
 	hasPrograms := len(Programs(now)) > 0
 	if hasPrograms { // they must not be started twice, so only the script is played
 		if difference := parsedDifference(old, now, hasFaults); difference != "" {

@@ -104,6 +104,9 @@ func PlayVariant(ctx context.Context, s *model.Scenario, o Options) (*Report, er
 	if err := checkComplete(s, o.On); err != nil {
 		return nil, fmt.Errorf("the scenario is incomplete: %w; use scenarios.Parse to get a complete one", err)
 	}
+	if err := Unsupported(s, o.On); err != nil {
+		return nil, err
+	}
 	if s.Format1 != nil {
 		return playChecked(ctx, s, o)
 	}

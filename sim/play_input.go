@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios/model"
 )
 
@@ -59,4 +60,45 @@ func capitalsIn(f *model.Fault) []string {
 		ids = append(ids, l.From, l.To)
 	}
 	return slices.DeleteFunc(ids, func(id string) bool { return id == model.Leader })
+}
+
+// Unsupported returns an error if a back end cannot play or check a part of a scenario. [Play] returns it before the run starts.
+func Unsupported(s *model.Scenario, on Backend) error {
+	refuse := func(pos model.Position, what, why string) error {
+		return &UnsupportedError{On: on, Line: s.LineInFile(pos.Line), What: what, Why: why}
+	}
+	if on == Cluster && s.Machines.NoPreVote {
+		return refuse(model.Position{}, `"pre_vote: false"`, "a real node always uses pre-vote")
+	}
+	for i := range s.Script {
+		switch step, f := &s.Script[i], s.Script[i].Fault; {
+		case f == nil:
+		case on == Wall && f.Kind == model.FaultPause:
+			return refuse(step.Pos, `"pause"`, "Raft's timers cannot be stopped in real time")
+		case on == Cluster && f.Kind == model.FaultSnapshot:
+			return refuse(step.Pos, `"snapshot"`, "a real node compacts its log only by itself")
+		case on == Cluster && f.Jitter > 0:
+			return refuse(step.Pos, `a range under "by"`, "a real node delays all messages on a link alike")
+		case on == Cluster && f.LosesEntries:
+			return refuse(step.Pos, `a cut with "only: entries"`, "a real node cuts a link for all messages")
+		}
+	}
+	for _, e := range (&model.Expectation{All: s.Expect}).Leaves() {
+		if on == Cluster && e.Raft != nil && e.Raft.Installed != nil {
+			return refuse(e.Pos, `"snapshots_installed"`, "a real node does not count them")
+		}
+	}
+	return nil
+}
+
+// UnsupportedError says what a back end cannot do. The simulated nodes of [Virtual] can do everything.
+type UnsupportedError struct {
+	On        Backend
+	Line      int // in the file; 0 if it is not known
+	What, Why string
+}
+
+func (e *UnsupportedError) Error() string {
+	where := terse.Only(e.Line > 0, fmt.Sprintf("line %d: ", e.Line))
+	return fmt.Sprintf("%s--on %s does not support %s: %s; run without --on %[2]s", where, e.On, e.What, e.Why)
 }

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -59,6 +60,10 @@ func (r *Run) Finish(e End) []Result {
 		results[i] = c
 	}
 	results[len(results)-1] = Outcomes(e.Record, e.Plans)
+	if r.reads > 0 {
+		fault := r.faults[LinearizableReads]
+		results = append(results, Result{LinearizableReads, fault == "", r.reads, cmp.Or(fault, fmt.Sprint("reads: ", r.reads))})
+	}
 	for i := range results {
 		if how := e.How[results[i].Name]; how != "" && results[i].Held {
 			results[i].Detail += "; " + how

@@ -22,7 +22,7 @@ func reviewSection(ctx context.Context, s *model.Scenario, r *briefing.Review) (
 		}
 	}
 	say(chart.Plain, r.Warnings...)
-	if replay.HasFaults(s) {
+	if s.HasFaults() {
 		say(chart.Plain, "The script's faults are left out.")
 		if effect := effectOfFaults(ctx, s); effect != "" {
 			say(chart.Unsure, effect+": see parley why.")

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"sync"
-
-	"github.com/parley-sim/parley/sim/explain/replay"
 )
 
 // The model says for each capital whether it can be down throughout, and Raft checks each yes. In a file without
@@ -26,7 +24,7 @@ func (t *tester) partOf(id string) string {
 // The model must have said so of the target.
 func (s *search) isCheckedByPeer() (bool, error) {
 	file := s.file.Scenario
-	if s.noSavings || replay.HasFaults(file) || slices.ContainsFunc(file.Script, readsNodes) {
+	if s.noSavings || file.HasFaults() || slices.ContainsFunc(file.Script, readsNodes) {
 		return false, nil
 	}
 	part := s.partOf(s.capital)

@@ -9,7 +9,6 @@ import (
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/faultfile"
-	"github.com/parley-sim/parley/sim/explain/replay"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
@@ -275,7 +274,7 @@ func (s *search) canHinderOthers() bool {
 		}
 	}
 	for _, step := range s.file.Scenario.Script {
-		if step.Fault == nil || isRepair(step.Fault) || step.Fault.Kind == model.FaultSlow && s.replays.IgnoresDelays() {
+		if !step.IsFault() || isRepair(step.Fault) || step.Fault.Kind == model.FaultSlow && s.replays.IgnoresDelays() {
 			continue
 		}
 		takesOutNodes := step.Fault.Kind == model.FaultCrash || step.Fault.Kind == model.FaultIsolate
@@ -299,9 +298,9 @@ func (s *search) possible(starts []terms.Duration) []terms.Duration {
 
 // meetsScriptedFault reports whether a fault of the file can hinder a capital of the target.
 func (s *search) meetsScriptedFault() bool {
-	hits := func(x model.Step) bool { return x.Fault != nil && slices.ContainsFunc(x.Fault.Capitals, s.hits) }
+	hits := func(x model.Step) bool { return x.IsFault() && slices.ContainsFunc(x.Fault.Capitals, s.hits) }
 	file := s.file.Scenario
-	return replay.HasFaults(file) && (s.canHinderOthers() || slices.ContainsFunc(file.Script, hits))
+	return file.HasFaults() && (s.canHinderOthers() || slices.ContainsFunc(file.Script, hits))
 }
 
 // hasPolicy reports whether a capital of the target has a policy that passes a test.

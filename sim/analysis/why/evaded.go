@@ -78,7 +78,7 @@ func (x *changeSearch) lostNoes(t *trial, r *sim.Report, passed *terms.Event) (c
 // unmadeNoes returns the capitals that do not answer the text that an event passes, and whose policies say no to it
 // in the same run without faults. A policy whose node is down, or never gets the text, leaves no move for lostNoes.
 func (x *changeSearch) unmadeNoes(r *sim.Report, passed *terms.Event) (capitals []string) {
-	if planOf(x.base, passed.Plan).Agreement != nil || !replay.HasFaults(r.Scenario) {
+	if planOf(x.base, passed.Plan).Agreement != nil || !r.Scenario.HasFaults() {
 		return nil
 	}
 	answers := lastAnswers(r, passed)

@@ -98,7 +98,7 @@ func faultsOf(script []model.Step) []model.Step {
 	return slices.DeleteFunc(slices.Clone(script), func(x model.Step) bool { return !breaks(x) })
 }
 
-func breaks(x model.Step) bool { return x.Fault != nil && !x.Fault.Kind.Repairs() }
+func breaks(x model.Step) bool { return x.IsFault() && !x.Fault.Kind.Repairs() }
 
 // HasUnnamedFaults reports whether some of a run's faults may have failed an expectation, and its report cannot say which.
 func HasUnnamedFaults(r *sim.Report) bool {

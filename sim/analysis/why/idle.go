@@ -72,7 +72,7 @@ func findIdle(s *model.Scenario, plan string) idleParts {
 		}
 		used.add(reflect.ValueOf(step))
 		// With faults, the moves of a capital wait for each other.
-		alone = alone && step.Fault == nil && !step.NoSettle
+		alone = alone && !step.IsFault() && !step.NoSettle
 	}
 	for _, p := range s.Plans {
 		d := p.Draft

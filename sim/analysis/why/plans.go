@@ -7,7 +7,6 @@ import (
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
-	"github.com/parley-sim/parley/sim/explain/replay"
 	"github.com/parley-sim/parley/sim/explain/surprise"
 )
 
@@ -73,7 +72,7 @@ func failedOrAll(r *sim.Report, plans []terms.PlanView) []string {
 
 // changedByFaults returns the plans of which the report of a run says that a fault changed their outcome.
 func changedByFaults(r *sim.Report) (ids []string) {
-	if r.Scenario == nil || !replay.HasFaults(r.Scenario) {
+	if r.Scenario == nil || !r.Scenario.HasFaults() {
 		return nil
 	}
 	for _, p := range account.WithoutReplays(r) {

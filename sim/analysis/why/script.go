@@ -15,7 +15,7 @@ func (f *changeFinder) addScript() {
 		s := &f.scenario.Script[i]
 		m := s.Move
 		switch {
-		case s.Fault != nil && !f.options.NoMachines:
+		case s.IsFault() && !f.options.NoMachines:
 			f.addFault(i, s.Fault)
 		case m == nil || m.Verb == terms.VerbReport: // addViolations handles reports
 		case f.isRelevant(m) || m.Verb == terms.VerbLeave || m.Verb == terms.VerbReturn:

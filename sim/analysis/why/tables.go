@@ -5,7 +5,6 @@ import (
 
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/contrast"
-	"github.com/parley-sim/parley/sim/explain/replay"
 	"github.com/parley-sim/parley/sim/report/wording"
 )
 
@@ -58,7 +57,7 @@ func isOfOtherMoves(r contrast.Row) bool { return r.Kind != contrast.Deadline &&
 // contrastWith compares a changed run with the base run. With Options.NoMachines, it keeps only rows that cannot name a fault.
 func (x *changeSearch) contrastWith(run *sim.Report, plan string) *contrast.Contrast {
 	c := contrast.Of(x.base, run, plan)
-	if !x.options.NoMachines || !replay.HasFaults(x.scenario) {
+	if !x.options.NoMachines || !x.scenario.HasFaults() {
 		return c
 	}
 	lacksQuorum := c.Outcomes[contrast.Base].Overdue || c.Outcomes[contrast.Changed].Overdue

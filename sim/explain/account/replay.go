@@ -83,7 +83,7 @@ func (r *Run) FaultlessIfShorter() *sim.Report {
 }
 
 func (r *Run) playFaultless(ctx context.Context, raft replay.Raft) (*sim.Report, error) {
-	if !r.faulted || r.report.On == "" || !replay.HasFaults(r.scenario) || len(sim.Programs(r.scenario)) > 0 {
+	if !r.faulted || r.report.On == "" || !r.scenario.HasFaults() || len(sim.Programs(r.scenario)) > 0 {
 		return nil, nil
 	}
 	known := r.replays()

@@ -53,7 +53,7 @@ func TestWithoutKeepsTheKeysOfDraws(t *testing.T) {
 
 func TestHasFaults(t *testing.T) {
 	for steps, want := range map[string]bool{adoption: false, "{at: 1d, crash: a}": true} {
-		if got := replay.HasFaults(scripted(steps)); got != want {
+		if got := scripted(steps).HasFaults(); got != want {
 			t.Errorf("%s: got %t", steps, got)
 		}
 	}

@@ -50,7 +50,7 @@ func New(ctx context.Context, s *model.Scenario, base *sim.Report, o Options) (*
 	if err != nil {
 		return nil, err
 	}
-	if base.On != string(sim.Direct) && HasFaults(s) {
+	if base.On != string(sim.Direct) && s.HasFaults() {
 		modelled, err := p.ModelFaults(ctx, s.Script)
 		p.onlyRaft = err == nil && !slices.EqualFunc(modelled.Plans, base.Plans, endAlike)
 	}
@@ -59,11 +59,6 @@ func New(ctx context.Context, s *model.Scenario, base *sim.Report, o Options) (*
 	}
 	return p, nil
 }
-
-// HasFaults reports whether a script does anything to the nodes.
-func HasFaults(s *model.Scenario) bool { return slices.ContainsFunc(s.Script, isFault) }
-
-func isFault(x model.Step) bool { return x.Fault != nil }
 
 func endAlike(a, b terms.PlanView) bool {
 	isSameVote := a.ID == b.ID && a.Version == b.Version && a.Stage == b.Stage && a.Outcome == b.Outcome
@@ -206,7 +201,7 @@ func FaultlessIfShorter(ctx context.Context, s *model.Scenario, base *sim.Report
 		return nil, nil
 	}
 	shorter := *s
-	shorter.Script = Without(s.Script, isFault)
+	shorter.Script = Without(s.Script, model.Step.IsFault)
 	shorter.Horizon = min(s.Horizon, shorter.AutoHorizon())
 	if shorter.Horizon == Lasting(s, base).Horizon {
 		return nil, nil
@@ -218,7 +213,7 @@ func FaultlessIfShorter(ctx context.Context, s *model.Scenario, base *sim.Report
 func withoutFaults(ctx context.Context, s *model.Scenario, base *sim.Report) (*sim.Report, error) {
 	if base.On != string(sim.Direct) && slices.ContainsFunc(s.Script, races) {
 		s.Seed = base.Seed
-		s.Script = Without(s.Script, isFault)
+		s.Script = Without(s.Script, model.Step.IsFault)
 		return Raft(nil).Play(ctx, s)
 	}
 	program, err := sim.Compile(s)

@@ -50,7 +50,7 @@ func AsPlayed(script []model.Step, r *sim.Report) []model.Step {
 	}
 	script = Keyed(script)
 	for i, step := range script {
-		if fault := played[step.Pos]; fault != nil && isFault(step) && step.Fault.Kind == fault.Kind {
+		if fault := played[step.Pos]; fault != nil && step.IsFault() && step.Fault.Kind == fault.Kind {
 			script[i].Fault = fault
 		}
 	}

@@ -88,8 +88,7 @@ func (t *Talks) caveat(file *model.Scenario, where string) []doc.Block {
 
 // faultsCaveat warns that a run of a file with faults can end otherwise than its briefing says.
 func faultsCaveat(file *model.Scenario) string {
-	hasFaults := slices.ContainsFunc(file.Script, func(x model.Step) bool { return x.Fault != nil })
-	return terse.Only(hasFaults, "This briefing leaves out the scenario’s faults, so running the scenario may give a different outcome.")
+	return terse.Only(file.HasFaults(), "This briefing leaves out the scenario’s faults, so running the scenario may give a different outcome.")
 }
 
 func withoutFaults(file *model.Scenario) []doc.Block {

@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/support/child"
@@ -157,3 +158,11 @@ func (t waitTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	}
 	return t.Transport.RoundTrip(r)
 }
+
+func (p *process) Read(context.Context, node.Consistency) (uint64, error) {
+	return 0, errors.ErrUnsupported
+}
+
+func (p *process) Pause() error { return errors.ErrUnsupported }
+
+func (p *process) Resume() error { return errors.ErrUnsupported }

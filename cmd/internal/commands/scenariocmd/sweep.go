@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -18,7 +17,6 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cli/worker"
 	"github.com/parley-sim/parley/cmd/internal/packaging/build"
 	"github.com/parley-sim/parley/node/support/advice"
-	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 )
 
@@ -138,8 +136,7 @@ func shardOf(c *cli.Context) (sweep.Shard, error) {
 func onRaft(e *console.Env, w *sweep.Sweep) sweep.Player {
 	return func(ctx context.Context, run int) (*sweep.Result, error) {
 		s := w.Variant(run)
-		hasFaults := slices.ContainsFunc(s.Script, func(x model.Step) bool { return x.Fault != nil })
-		job := worker.Job{Scenario: s, Brief: !hasFaults} // the run without faults takes its random delays from the timeline
+		job := worker.Job{Scenario: s, Brief: !s.HasFaults()} // the run without faults takes its random delays from the timeline
 		r := e.Pool.Play(ctx, &job)
 		if r.Err != nil && ctx.Err() == nil {
 			r = e.Pool.Play(ctx, &job)

@@ -10,7 +10,6 @@ import (
 	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/why"
-	"github.com/parley-sim/parley/sim/explain/replay"
 	"github.com/parley-sim/parley/sim/report"
 )
 
@@ -28,7 +27,7 @@ func reserveSmallCase(c *cli.Context, e *console.Env, s *inputs.Source) error {
 // wantsSmallCase reports whether why looks for the faults that a failed expectation needs.
 func wantsSmallCase(c *cli.Context, s *inputs.Source) bool {
 	asksOtherwise := c.IsSet("plan") || c.IsSet("to") || c.Bool("no-machines")
-	return c.IsSet("keep") || !asksOtherwise && len(s.Expect) > 0 && replay.HasFaults(s.Scenario)
+	return c.IsSet("keep") || !asksOtherwise && len(s.Expect) > 0 && s.Scenario.HasFaults()
 }
 
 // findSmallCase shrinks a run, and saves the result for --keep. After an interrupt, it can return a case and an error.
