@@ -342,3 +342,15 @@ func TestConcurrentCalls(t *testing.T) {
 		t.Errorf("failed checks: %v", bad)
 	}
 }
+
+func TestAStaleLinearizableReadFails(t *testing.T) {
+	for seen, want := range map[uint64]bool{2: false, 3: true, 4: true} {
+		var r Run
+		r.Read("a", 3, 3)
+		r.Read("b", seen, 3)
+		results := r.Finish(End{})
+		if got := results[len(results)-1]; got.Name != LinearizableReads || got.Held != want {
+			t.Errorf("a read with %d of 3 moves gives %+v", seen, got)
+		}
+	}
+}

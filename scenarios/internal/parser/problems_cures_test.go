@@ -184,8 +184,7 @@ func TestWordsOfOtherToolsLeadToOurs(t *testing.T) {
 	for _, x := range [][3]string{ // the end of a file, a part of it, and what the message puts there
 		{"expect: [{binds: north, to: truce}]", "binds", "bound"},
 		{"expect: [{plan: truce, binds: [north, south]}]", "binds", "bound"},
-		{"  - {at: 1d, pause: north}", "pause: north", "hold: north"},
-		{"  - {at: 1d, freeze: leader, for: 2h}", "freeze: leader", "hold: leader"},
+		{"  - {at: 1d, freeze: leader, for: 2h}", "freeze: leader", "pause: leader"},
 	} {
 		t.Run(x[0], func(t *testing.T) { testutil.ParseAfterHints(t, testutil.ShortFile+x[0], x[1], x[2]) })
 	}

@@ -34,7 +34,7 @@ func TestAHintKeepsTheMeaningOfADuration(t *testing.T) {
 		"slow: cusk, delay_ms: 300":       `use "by" to`,
 		"slow: cusk, by: 10ms, delay: 3s": `"by" already sets`,
 		"slow: cusk, rtt: 30ms":           `"by" sets the delay`,
-		"slow: cusk, by: 1ms, jitter: 3s": `"by" sets the delay`,
+		"slow: cusk, by: 1ms, jitter: 3s": "a range of delays",
 		"slow: cusk, duration: 3s":        `use "for: 3s"`,
 		"slow: cusk, every: 3s":           `"repeat" and "every"`,
 		"crash: cusk, for: 1s, every: 3s": `"repeat" and "every"`,

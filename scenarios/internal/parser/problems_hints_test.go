@@ -20,7 +20,6 @@ func TestHintsOnStepsAreTrue(t *testing.T) {
 		{"say: x, by: b, if: {consented: c}", "use when: {consented: c}", "CAPITAL"},
 		{"say: x, by: b, if: {weather: fine}", `use "when"`, "when: {weather"},
 		{"consent: truce, by: b, if: {recorded: dance}", `use "when"`, "when: {recorded"},
-		{"at: 1d, snapshot: a", "machines: {snapshot_threshold", "did you mean"},
 	} {
 		_, err := parser.Parse("-", []byte(head+"  - {"+x[0]+"}\n"))
 		if got := fmt.Sprint(err); !strings.Contains(got, x[1]) || strings.Contains(got, x[2]) {

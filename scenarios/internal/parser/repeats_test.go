@@ -50,7 +50,7 @@ func TestAMistakeInARepeatedStepIsRefusedOnce(t *testing.T) {
 		{"  - {at: 0s, crash: a, for: 1s, repeat: 20, every: 1d}\nhorizon: 10d", 4, `round 12 is 11d after the start`},
 		{strings.Repeat(crashes, 2000), 22, "20981 steps; at most 20000"},
 		{aidStream + "  - {at: 0s, propose: truce, by: a, repeat: 971, every: 1s}", 5, "1001 plans; at most 1000"},
-		{"  - {at: 0s, pause: a}", 4, "timers keep running"},
+		{"  - {at: 0s, freeze: a}", 4, `did you mean "pause"`},
 	} {
 		_, err := parser.Parse("s.yaml", []byte(repeatTop+c.rest+"\n"))
 		wrong, isRefused := errors.AsType[*model.Errors](err)

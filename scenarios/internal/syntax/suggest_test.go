@@ -52,7 +52,7 @@ func TestASuggestionKeepsANegation(t *testing.T) {
 func TestSynonymsComeBeforeSpellings(t *testing.T) {
 	for written, want := range map[string]string{
 		"passed": "adopted", "Passed": "adopted", "oppose": "object", "assent": "consent", "uncut": "heal", "unveto": "lift",
-		"vote": "", "voted": "", "pased": "", "vots": "", "npledge": "",
+		"vote": "", "voted": "", "vots": "", "npledge": "",
 		"veot": "veto", "lapsd": "lapsed", "unpldge": "unpledge", "pldge": "pledge", "dopted": "adopted",
 	} {
 		if got := syntax.Nearest(written, append(syntax.Verbs(), parser.PlanStates()...)); got != want {
