@@ -1,6 +1,7 @@
 package node
 
 import (
+	"errors"
 	"fmt"
 	"testing"
 	"testing/synctest"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/parley-sim/parley/node/storage"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -103,5 +105,49 @@ func TestStartClearsALogThatContradictsTheSnapshot(t *testing.T) {
 		c.start("london")
 		c.say("london", "after")
 		c.checkStatements("before", "after")
+	})
+}
+
+// slowTurns gives each turn only after all that happens in the present instant, as a simulation does.
+type slowTurns struct{ starts []time.Time }
+
+func (s *slowTurns) NewRaft(c *raft.Config, fsm raft.FSM, log raft.LogStore, stable raft.StableStore,
+	snapshots raft.SnapshotStore, transport raft.Transport) (*raft.Raft, error) {
+	s.starts = append(s.starts, time.Now())
+	return raft.NewRaft(c, fsm, log, stable, snapshots, transport)
+}
+
+func (*slowTurns) Ask(f func() error) error {
+	time.Sleep(time.Nanosecond)
+	return f()
+}
+
+// Without a turn, the restart would race with Raft's reply to the leader, and a seed could give two runs.
+func TestTheRestartForASnapshotWaitsForItsTurn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, turns := newCluster(t, "kyiv"), &slowTurns{}
+		defer c.stop()
+		c.changeConfig = func(cfg *Config) { cfg.Turns = turns }
+		c.start()
+		c.foundConference()
+		n := c.nodes["kyiv"]
+		if err := n.Snapshot(withTimeout(t, time.Minute)); err != nil {
+			t.Fatal(err)
+		}
+		snapshot, err := n.stores.LatestSnapshot()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := n.stores.Log.StoreLog(&raft.Log{Index: snapshot.Index, Term: snapshot.Term - 1}); err != nil {
+			t.Fatal(err)
+		}
+		refused := time.Now()
+		if err := n.beforeRestore(); !errors.Is(err, storage.ErrBeyond) {
+			t.Fatalf("got %v, want ErrBeyond", err)
+		}
+		c.await("the restart", func() bool { return n.Stats().Restarts == 1 })
+		if !turns.starts[1].After(refused) {
+			t.Error("Raft restarted in the instant in which it refused the snapshot")
+		}
 	})
 }

@@ -165,14 +165,6 @@ func TestEachStoryAboutRaftNeedsItsEvent(t *testing.T) {
 	}
 }
 
-// The node refuses the first snapshot and restarts its Raft, which must not race with that reply.
-func TestASnapshotOverALongerLogGivesOneTrace(t *testing.T) {
-	shake(t)
-	story := strings.Replace(storyAboutRaft(t, "snapshot-over-conflict"), "  - {at: day 2, crash: a",
-		strings.Repeat("  - {at: day 2, say: Listen, by: a, retry: false}\n", 3)+"  - {at: day 2, crash: a", 1)
-	wantOneTrace(t, parseText(t, story), 20)
-}
-
 func TestRepeatedInstallsShareAnItem(t *testing.T) {
 	r := playText(t, `format: 2
 capitals: [a, b, c]
