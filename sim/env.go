@@ -99,7 +99,9 @@ func (en *env) canBeExtended(id string) bool {
 	if p := en.scenario.Plan(id); p != nil && p.Draft.ExtendedBy != nil && p.Draft.ExtendedBy.Silence == terms.SilenceConsent {
 		return true
 	}
-	asks := func(e terms.Entry) bool { return e.Move.Verb == terms.VerbExtend && e.Move.Plan == id }
+	asks := func(e terms.Entry) bool {
+		return e.Move.Verb == terms.VerbExtend && !e.Move.ExtendsVote() && e.Move.Plan == id
+	}
 	return slices.ContainsFunc(en.report.Record, asks)
 }
 
@@ -128,7 +130,7 @@ func (en *env) isOverdue(plan string) bool {
 		return false
 	}
 	return slices.ContainsFunc(en.scenario.Charter.Procedure(v.Procedure).Stages, func(s terms.Stage) bool {
-		return s.Name == v.Stage && s.Closes != 0 && s.Closes < v.Opened
+		return s.Name == v.Stage && s.Closes != 0 && s.Closes < v.Opened && v.Closes == v.Opened
 	})
 }
 

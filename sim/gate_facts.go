@@ -191,3 +191,12 @@ func answers(m, earlier *terms.Move) bool {
 func (g *gate) answersVote(p *pending) bool {
 	return g.rehearsal.cues.of[scripted{p.step.Move, p.played.Capital}].Phase <= hold.Voting
 }
+
+// countedInVote reports whether the rules took a move of the script during its vote in the rehearsal.
+func (g *gate) countedInVote(p *pending) bool {
+	if p.step == nil || g.rehearsal.cues == nil {
+		return false
+	}
+	x := g.rehearsal.cues.of[scripted{p.step.Move, p.played.Capital}]
+	return x.Accepted && x.Phase == hold.Voting
+}

@@ -2,9 +2,9 @@ package terms
 
 import "slices"
 
-// Delay is a request to move the deadline of a step, which has not been granted yet.
+// Delay is a request to move the deadline of a step or of a vote, which has not been granted yet.
 type Delay struct {
-	Step    string   `json:"step"`    // its id
+	Step    string   `json:"step"`    // its id; "" for a vote
 	For     Moment   `json:"for"`     // the new deadline, or how much later it would be
 	Consent []string `json:"consent"` // who has agreed, in the charter's order
 }

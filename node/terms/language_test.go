@@ -384,6 +384,7 @@ func parseMove(text string) Move {
 		}
 	case VerbPropose:
 		d := &Draft{Procedure: w["by"], Terms: m.Set, LastsTerm: w["lasts_term"]}
+		d.RivalOf = append(d.RivalOf, strings.Fields(w["rival_of"])...)
 		d.Replaces = append(d.Replaces, strings.Fields(w["replaces"])...)
 		if w["lasts"] != "" {
 			d.Lasts = must(ParseDuration(w["lasts"]))
@@ -419,7 +420,7 @@ func parseMove(text string) Move {
 }
 
 // draftWords are the keywords of a proposal, except requires and saying.
-var draftWords = []string{"replaces", "by", "set", "consents", "lasts", "lasts_term", "longest_of", "starts", "notice", "extended_by", "verified_by",
+var draftWords = []string{"replaces", "rival_of", "by", "set", "consents", "lasts", "lasts_term", "longest_of", "starts", "notice", "extended_by", "verified_by",
 	"excludes_after", "collapses_after"}
 
 func splitTrim(s, sep string) []string {

@@ -19,7 +19,7 @@ func (d *Draft) Conditions() []Condition {
 
 // Plans lists the ids of the plans that a draft names, with repetitions. For planOfStep, see [PlansIn].
 func (d *Draft) Plans(planOfStep func(step string) string) []string {
-	return slices.Concat(PlansIn(planOfStep, d.Conditions()...), d.Replaces)
+	return slices.Concat(PlansIn(planOfStep, d.Conditions()...), d.Replaces, d.RivalOf)
 }
 
 // Walk calls visit with a condition, and then with its parts at every depth.
@@ -127,7 +127,7 @@ func (r Rewriter) Draft(d Draft) Draft {
 		s.AfterTerm, s.WithinTerm, s.Requires = r.RewriteTerm(s.AfterTerm), r.RewriteTerm(s.WithinTerm), r.Conditions(s.Requires)
 		return s
 	})
-	d.Replaces = copied(d.Replaces, r.plan)
+	d.Replaces, d.RivalOf = copied(d.Replaces, r.plan), copied(d.RivalOf, r.plan)
 	return d
 }
 

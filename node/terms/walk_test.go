@@ -12,7 +12,7 @@ import (
 var stringFields = map[string][]string{
 	"term": {"Setting.Term", "Test.Term", "Condition.Pledged", "Draft.LastsTerm", "Lifetime.Term", "Step.AfterTerm", "Step.WithinTerm",
 		"Move.Term", "Move.Drop", "Move.Citing", "Move.Of"},
-	"plan": {"Condition.Plan", "Condition.To", "Condition.Violated", "Draft.Replaces", "Move.Plan"},
+	"plan": {"Condition.Plan", "Condition.To", "Condition.Violated", "Draft.Replaces", "Draft.RivalOf", "Move.Plan"},
 	"step": {"Condition.Step"},
 	"other": {"Condition.Consented", "Condition.By", "Condition.Is", "Condition.Bound", "Test.Op", "Draft.Title", "Draft.Procedure",
 		"Step.ID", "Step.By", "Step.Title", "Body.Members", "Body.Silence", "Move.Conference", "Move.History", "Move.Capital", "Move.Verb",

@@ -15,6 +15,9 @@ func (w *world) isCorrected() bool { return w.charter.Rules() >= 3 }
 // holdsVetoes reports whether no call, amendment or expulsion gets round a veto.
 func (w *world) holdsVetoes() bool { return w.charter.Rules() >= 6 }
 
+// hearsVetoers reports whether a capital that has vetoed a plan must answer its final text, and a vote can be extended.
+func (w *world) hearsVetoers() bool { return w.charter.Rules() >= 8 }
+
 // after returns the instant that is a length later than another. Months end on the same day and at
 // the same time in the zone of the conference, or on the last day of a shorter month.
 func (w *world) after(from terms.Instant, length terms.Duration) terms.Instant {

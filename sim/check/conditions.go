@@ -24,8 +24,26 @@ type assumed map[*plan]string
 // metConditions returns the conditions of consents and pledges that hold now. Such conditions can
 // depend on each other. So metConditions first assumes that all of them hold, and that all open
 // plans in their last stage are adopted. Then it drops each condition that does not hold, and each
-// plan that does not pass this stage, until nothing changes.
+// plan that does not pass this stage, until nothing changes. If a plan that is left would lose to a
+// rival, it starts again without that plan.
 func (w *world) metConditions() counting {
+	losers := map[*plan]bool{}
+	for {
+		counts, adopted := w.metWithout(losers)
+		before := len(losers)
+		for p := range adopted {
+			if len(counts) > 0 && w.winnerOver(p, counts) != nil {
+				losers[p] = true
+			}
+		}
+		if len(losers) == before {
+			return counts
+		}
+	}
+}
+
+// metWithout returns the conditions that hold and the plans that pass, if some plans are not adopted.
+func (w *world) metWithout(losers map[*plan]bool) (counting, assumed) {
 	counts, adopted := counting{}, assumed{}
 	for _, p := range w.plans {
 		if p.Outcome != terms.Open || p.unchanged {
@@ -43,10 +61,10 @@ func (w *world) metConditions() counting {
 		}
 	}
 	if len(counts) == 0 {
-		return counts
+		return counts, nil
 	}
 	for _, p := range w.plans {
-		if p.Outcome == terms.Open && p.isInLastStage() {
+		if p.Outcome == terms.Open && p.isInLastStage() && !losers[p] {
 			adopted[p] = string(terms.Adopted)
 		}
 	}
@@ -63,7 +81,7 @@ func (w *world) metConditions() counting {
 			}
 		}
 	}
-	return counts
+	return counts, adopted
 }
 
 // holds reports whether a condition holds. The parameter "at" is the plan to which the condition
@@ -100,6 +118,9 @@ func (w *world) holds(c *terms.Condition, at *plan, counts counting, taken assum
 		return string(w.stepStatus(c.Step)) == c.Is
 	case c.Plan != "":
 		p := w.plan(c.Plan)
+		if p != nil && at != nil && at.Outcome == terms.Open && areRivals(p, at) {
+			taken = nil
+		}
 		return p != nil && (w.is(p, c.Is, counts) || taken[p] == c.Is)
 	case c.Test != nil && at != nil:
 		return c.Test.Holds(at.Terms)

@@ -500,7 +500,7 @@ func (g *generator) move(c *terms.Charter, w *world) terms.Move {
 	default:
 		verbs := []terms.Verb{"consent", "consent", "consent", "consent", "consent", "consent", "consent", "object", "abstain", "veto",
 			"amend", "lift", "call", "withdraw", "pledge", "pledge", "pledge", "unpledge", "leave", "return", "report",
-			"denounce", "extend", "say", "clock", "clock", "propose"}
+			"denounce", "extend", "extend", "extend", "say", "clock", "clock", "propose"}
 		m.Verb = verbs[g.upTo(len(verbs)-1)]
 		if p != nil && p.Outcome == terms.Open && g.chance(20) {
 			g.vetoMove(p, w, &m)
@@ -514,6 +514,9 @@ func (g *generator) move(c *terms.Charter, w *world) terms.Move {
 		g.focusDraft(m.Draft, voters)
 		if p != nil && p.agreement != nil && g.chance(30) {
 			m.Draft.Replaces = []string{p.ID}
+		}
+		if g.chance(35) {
+			m.Draft.RivalOf = g.pickSome(planIDs)
 		}
 		m.NoConsent = g.chance(15)
 	case terms.VerbAmend:

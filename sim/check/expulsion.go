@@ -34,6 +34,7 @@ func (w *world) expel(capital string) {
 	}
 	for _, p := range w.plans {
 		p.unchanged = false
+		p.forgetRequest(capital)
 		switch {
 		case p.Outcome != terms.Open:
 		case !w.holdsVetoes():

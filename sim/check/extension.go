@@ -116,7 +116,7 @@ func (w *world) extend(p *plan, atEnd bool) bool {
 		}
 	}
 	for _, v := range w.extensionVotes(p) {
-		won = won && v.wins() && (atEnd || v.allAnswered(false))
+		won = won && v.wins() && !w.extendsOverHolder(p, v) && (atEnd || v.allAnswered(false))
 		consents = consents || len(v.tally().Consent) > 0
 	}
 	if !won || !consents || a.proposed == (terms.Moment{}) {

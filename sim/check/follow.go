@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -76,7 +77,7 @@ func (w *world) addSilentConsents(p *plan) {
 	for _, m := range s.Members {
 		_, said := p.said[m]
 		_, vetoed := p.vetoes[m]
-		if s.Silence == terms.SilenceConsent && !said && !vetoed && !w.isAway(m) {
+		if s.Silence == terms.SilenceConsent && !said && !vetoed && !w.isAway(m) && !w.needsAnswerOf(p, m) {
 			p.said[m] = position{Position: terms.Consent}
 		}
 	}
@@ -109,7 +110,12 @@ func (w *world) closeFirst(counts counting) bool {
 			continue
 		}
 		if v := w.vote(p, counts); p.passes(v) || p.decidesAtClose() && !p.waitsForAmendment() && v.allAnswered(true) {
-			w.closeStage(p)
+			p.unchanged = false
+			if p.passes(v) {
+				w.count(p, counts)
+			} else {
+				w.closeStage(p)
+			}
 			return true
 		}
 		p.unchanged = true
@@ -123,15 +129,22 @@ func (w *world) closeFirst(counts counting) bool {
 // closeStage ends the vote on a plan's stage. The plan is decided, or moves to its next stage.
 func (w *world) closeStage(p *plan) {
 	p.closing, p.unchanged = true, false
-	v := w.vote(p, w.metConditions())
+	w.count(p, w.metConditions())
+}
+
+// count carries out the result of a vote that closes.
+func (w *world) count(p *plan, counts counting) {
+	v := w.vote(p, counts)
 	switch {
 	case !v.wins():
 		w.decide(p, v.outcome(), v)
+	case p.lacksAnswer(v):
+		w.decide(p, terms.Lapsed, v)
 	case p.isInLastStage():
-		w.decide(p, terms.Adopted, v)
-		w.createAgreement(p)
+		w.adopt(cmp.Or(w.winnerOver(p, counts), p), counts)
 	default:
 		p.remember(v)
+		w.hearVoters(p, v)
 		w.openStage(p, p.stage+1)
 	}
 }
@@ -139,6 +152,7 @@ func (w *world) closeStage(p *plan) {
 // decide gives a plan its outcome, and ends the vote.
 func (w *world) decide(p *plan, o terms.Outcome, v *vote) {
 	p.remember(v)
+	p.MoreTime = nil
 	p.closing, p.Outcome, p.DecidedAt, p.Closes, p.Tally = false, o, w.now, 0, v.tally()
 	if p.Verdict = terms.Lost.String(); o == terms.Adopted {
 		p.Verdict = terms.Won.String()

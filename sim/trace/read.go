@@ -136,8 +136,11 @@ func (in *reader) readHeader(line []byte) (*Run, error) {
 	}
 	run := &Run{File: h.File, Text: []byte(h.Text), Seed: h.Seed, On: h.On}
 	origin := model.Stored
-	if h.Version == 1 {
+	switch h.Version {
+	case 1:
 		origin = model.StoredUpTo20
+	case 2:
+		origin = model.StoredBy21
 	}
 	var err error
 	if run.Scenario, err = scenarios.ParseFrom(origin, h.File, run.Text); err != nil {

@@ -36,8 +36,8 @@ import (
 )
 
 // Version is the version of the format that this package writes, and the newest that it reads.
-// Version 1 differs only in how its scenario is read: see [model.StoredUpTo20].
-const Version = 2
+// Versions 1 and 2 differ only in how their scenario is read: see [model.StoredUpTo20] and [model.StoredBy21].
+const Version = 3
 
 // Run is a run with its messages and events.
 type Run struct {
@@ -142,8 +142,11 @@ func NewWriter(w io.Writer, run *Run) *Writer {
 	out.enc = json.NewEncoder(io.MultiWriter(out.w, out.sum))
 	keepsDraws := slices.ContainsFunc(run.Scenario.Script, func(x model.Step) bool { return x.Key != nil })
 	version := Version
-	if run.Scenario.Origin.IsEarlier() {
+	switch {
+	case run.Scenario.Origin.IsEarlier():
 		version = 1
+	case !run.Scenario.Charter.Rules().HearsVetoers():
+		version = 2
 	}
 	out.write(header{markTrace, version, run.Scenario.ID, run.File, run.Seed, run.On, string(run.Text), run.Scenario.Added, keepsDraws})
 	return out

@@ -45,7 +45,7 @@ func (p *Parser) checkPlanKeysInSet(id string, set syntax.Value) {
 		}
 		switch {
 		case t == nil || lint.SetsTerm(plan.Draft.Terms, t.ID) || plan.Draft.LastsTerm == t.ID:
-		case key == "replaces" && p.Scenario.Plan(e.Value.Text) == nil: // it names no plan, so it is an ordinary term
+		case (key == "replaces" || key == "rival_of") && p.Scenario.Plan(e.Value.Text) == nil: // it names no plan, so it is an ordinary term
 		case slices.Contains(syntax.KeysOf["procedure"], key):
 			p.Doubt(set.KeyOf(e), "%q is read as a new term, because amendments cannot change the procedure; rename the term, "+
 				"or set %q in the procedure", e.Key, key)

@@ -37,7 +37,7 @@ type fileHeader struct {
 
 // format is the version of the file format. Raise it whenever older versions of parley would
 // misread new files.
-const format = 3
+const format = 4
 
 // format returns the format of the sweep's results files.
 func (w *Sweep) format() int {
@@ -46,6 +46,8 @@ func (w *Sweep) format() int {
 		return 1
 	case w.isEarlier():
 		return 2
+	case w.Base.Origin == model.StoredBy21:
+		return 3
 	}
 	return format
 }
@@ -55,6 +57,8 @@ func (h *fileHeader) origin() model.Origin {
 	switch {
 	case h.Format == format:
 		return model.Stored
+	case h.Format == 3:
+		return model.StoredBy21
 	case h.KeepsWords:
 		return model.StoredUpTo20
 	}

@@ -113,7 +113,7 @@ func (f *changeFinder) readRounds() {
 			p = &sim.Played{Move: m, First: m.Time}
 		}
 		answered := latest[m.Plan] // the round that the move answers
-		for _, e := range result.Events {
+		for at, e := range result.Events {
 			if !slices.Contains([]terms.EventKind{terms.EventStagePassed, terms.EventDecided, terms.EventStageOpened, terms.EventVersion}, e.Kind) {
 				continue
 			}
@@ -128,7 +128,7 @@ func (f *changeFinder) readRounds() {
 			switch {
 			case e.Kind == terms.EventStagePassed || e.Kind == terms.EventDecided:
 				latest[e.Plan].told = book.Closed(&e)
-			case e.Kind == terms.EventStageOpened || e.Kind == terms.EventVersion && proc.OnAmendment == terms.Stay:
+			case e.Kind == terms.EventStageOpened || e.Kind == terms.EventVersion && keepsStage(result.Events[at+1:]):
 				r := &round{plan: e.Plan, version: e.Version, stage: e.Stage, opened: e.Time, text: v.Terms}
 				stage := slices.IndexFunc(proc.Stages, func(s terms.Stage) bool { return s.Name == e.Stage })
 				r.ballot, _ = f.scenario.Charter.StageBallot(proc, stage, v.Terms) // the state has compiled this rule, so there is no error
@@ -165,4 +165,10 @@ func (f *changeFinder) readRounds() {
 // roundsOf returns the rounds of a plan.
 func (f *changeFinder) roundsOf(plan string) []*round {
 	return slices.DeleteFunc(slices.Clone(f.rounds), func(r *round) bool { return r.plan != plan })
+}
+
+// keepsStage reports whether an amendment has left its plan in its stage, given the events after that of the new version.
+func keepsStage(events []terms.Event) bool {
+	i := slices.IndexFunc(events, func(e terms.Event) bool { return e.Kind != terms.EventVetoKept && e.Kind != terms.EventVetoCleared })
+	return i < 0 || events[i].Kind != terms.EventStageOpened
 }

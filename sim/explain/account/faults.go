@@ -111,7 +111,7 @@ func (b *Book) Stall(at terms.Instant) {
 func (b *Book) LostExtension(capital string) bool {
 	r := b.machines.run
 	return r != nil && slices.ContainsFunc(r.heldBy[capital], func(m *heldMove) bool {
-		return m.Verb == terms.VerbExtend && m.Step == "" && m.from <= b.now && (m.until == 0 || m.refused)
+		return m.Verb == terms.VerbExtend && m.Step == "" && !m.ExtendsVote() && m.from <= b.now && (m.until == 0 || m.refused)
 	})
 }
 

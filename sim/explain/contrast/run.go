@@ -288,6 +288,6 @@ func (m *move) answered() int {
 func makesText(m *terms.Move) bool { return m.Verb == terms.VerbPropose || m.Verb == terms.VerbAmend }
 
 func isUnderAgreement(m *terms.Move) bool {
-	isOfAgreement := m.Verb == terms.VerbExtend || m.Verb == terms.VerbDenounce || m.Verb == terms.VerbReport
+	isOfAgreement := m.Verb == terms.VerbExtend && !m.ExtendsVote() || m.Verb == terms.VerbDenounce || m.Verb == terms.VerbReport
 	return isOfAgreement || m.Step != "" || m.Incident != ""
 }

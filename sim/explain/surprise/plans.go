@@ -51,7 +51,7 @@ func (p *plan) follow(e *terms.Event) {
 
 func (p *plan) noteMove(item *sim.Item) {
 	p.lastMove = item.At
-	if m := item.Move; m.Verb == terms.VerbExtend && m.Step == "" && m.Code == "" {
+	if m := item.Move; m.Verb == terms.VerbExtend && m.Step == "" && !m.ExtendsVote() && m.Code == "" {
 		p.extending = !hasEvent(item, terms.EventExtended)
 	}
 }

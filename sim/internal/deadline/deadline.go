@@ -25,14 +25,14 @@ func concerns(m *terms.Move, plan string) bool {
 }
 
 func isFor(m *terms.Move, e *terms.Event) bool {
-	isOfAgreement := m.Step != "" || m.Incident != "" || m.Verb == terms.VerbExtend || m.Verb == terms.VerbDenounce
+	isOfAgreement := m.Step != "" || m.Incident != "" || m.Verb == terms.VerbExtend && !m.ExtendsVote() || m.Verb == terms.VerbDenounce
 	switch e.Kind {
 	case terms.EventStagePassed:
-		return !isOfAgreement && hasAsked(e.Tally, m.Capital)
+		return m.ExtendsVote() || !isOfAgreement && hasAsked(e.Tally, m.Capital)
 	case terms.EventDecided:
 		return !isOfAgreement
 	case terms.EventVersion:
-		return m.IsAnswer() || m.Verb == terms.VerbAmend
+		return m.IsAnswer() || m.Verb == terms.VerbAmend || m.ExtendsVote()
 	case terms.EventViolation:
 		return m.Step != "" && e.Facts != nil && e.Facts.Step == m.Step
 	}

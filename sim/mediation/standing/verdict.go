@@ -33,6 +33,8 @@ func (b *Book) Verdict(v *terms.PlanView, all []Standing, closed bool, style Sty
 		accept, nobody, adopted = "would accept", "Nobody would object. ", "It would be adopted."
 	}
 	switch {
+	case v.LostTo() != "":
+		return "A rival plan was adopted."
 	case v.Outcome == terms.Withdrawn:
 		return b.who([]string{v.Proposer}, "withdraws the plan", "withdraw the plan", style) + "."
 	case v.Outcome != terms.Adopted:

@@ -87,10 +87,7 @@ func opened(s *model.Scenario) *model.Scenario {
 		return s
 	}
 	open := *s
-	open.Charter.Edition = terms.EditionOpenAgenda
-	if s.Charter.Rules().HoldsVetoes() {
-		open.Charter.Edition = terms.EditionOpenAgenda.Latest()
-	}
+	open.Charter.Edition = s.Charter.Rules().WithOpenAgenda()
 	return &open
 }
 

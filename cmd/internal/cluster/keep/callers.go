@@ -10,7 +10,7 @@ import (
 // of a file allow that only to listed callers. So the procedure then lists all that have called its votes.
 func withCallers(charter *terms.Charter, record []terms.Entry) []terms.Procedure {
 	procedures := slices.Clone(charter.Procedures)
-	if charter.Rules().Latest() == charter.Rules() { // the file has the same rules
+	if rules := charter.Rules(); rules.HoldsVetoes() || rules.Latest() == rules { // the file has the same rules for calls
 		return procedures
 	}
 	for i := range procedures {

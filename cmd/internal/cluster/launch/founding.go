@@ -113,7 +113,7 @@ func WarnOfPrivateDrafts(e *console.Env, s *inputs.Source) {
 
 // RulesNote returns a sentence if a veto does not hold under the rules of a cluster, and otherwise "".
 func RulesNote(c *terms.Charter) string {
-	if c.Rules().HoldsVetoes() {
+	if c.Rules().HearsVetoers() {
 		return ""
 	}
 	return fmt.Sprintf(`This cluster has rules version %d, in which others can get round a veto. `+

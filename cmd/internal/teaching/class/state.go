@@ -15,8 +15,10 @@ const stateVersion = 2
 
 func (s *state) origin() model.Origin {
 	switch {
-	case s.Version == stateVersion:
+	case s.Version == stateVersion && s.Edition.HearsVetoers():
 		return model.Stored
+	case s.Version == stateVersion:
+		return model.StoredBy21
 	case s.KeepsWords:
 		return model.StoredUpTo20
 	}

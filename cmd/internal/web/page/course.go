@@ -205,9 +205,9 @@ func (p *plotter) addPlans(record []terms.Entry, state *terms.State, w wording.W
 // noteEvent adds the deadline, the violation or the extension that an event tells of.
 func (p *plotter) noteEvent(e *terms.Event, order int, state *terms.State, w wording.Words) {
 	switch e.Kind {
-	case terms.EventStageOpened:
+	case terms.EventStageOpened, terms.EventVoteExtended:
 		for i := range p.Deadlines {
-			if d := &p.Deadlines[i]; d.Plan == e.Plan && d.At > int64(e.Time) {
+			if d := &p.Deadlines[i]; d.Plan == e.Plan && (d.At > int64(e.Time) || d.At == int64(e.Time) && e.Kind == terms.EventVoteExtended) {
 				d.Superseded = true
 			}
 		}
@@ -261,6 +261,9 @@ func (b *bar) take(e *terms.Event, step *scriptStep, order int, w wording.Words)
 			*last = next
 			return
 		}
+	case terms.EventVoteExtended:
+		b.closes = e.Until
+		return
 	case terms.EventDecided:
 		next.Kind, next.Words, next.AtDeadline = e.Detail, []string{wording.Clean(e.Detail)}, e.Time == b.closes
 		if e.Detail == string(terms.Adopted) {

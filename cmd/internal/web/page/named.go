@@ -17,6 +17,8 @@ func namedIn(p *account.Plan) (ids []string) {
 		ids = append(ids, h.Move.Capital)
 	}
 	switch yes := p.With(account.Consented); {
+	case v.LostTo() != "":
+		return ids
 	case v.Outcome == terms.Withdrawn:
 		return append(ids, v.Proposer)
 	case v.Outcome == terms.Adopted && len(yes) == 1 && len(p.Answers) == 1:

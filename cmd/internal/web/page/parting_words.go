@@ -13,6 +13,7 @@ import (
 // changes has a clause for each event that changes the state of a plan. The plan's name takes the place of %s.
 var changes = map[terms.EventKind]string{
 	terms.EventStageOpened:   "the vote on %s opens",
+	terms.EventVoteExtended:  "the vote on %s is extended",
 	terms.EventVetoKept:      "a veto of %s remains after an amendment",
 	terms.EventVetoCleared:   "a veto of %s ends",
 	terms.EventConditionMet:  "the condition of a consent to %s is met",

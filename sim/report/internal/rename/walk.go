@@ -17,7 +17,7 @@ var fields = map[Kind][]string{
 		"Consent", "Object", "Abstain", "Absent", "Objected", "Abstained", "Silent", "Left", "With", "Caller", "Accuser",
 		"Link.From", "Link.To", "Sides", "Leader", "Via", "UncommittedEntry.Nodes",
 	},
-	Plan: {"Plan.ID", "Plan", "Condition.To", "Violated", "Replaces", "ReplacedBy"},
+	Plan: {"Plan.ID", "Plan", "Condition.To", "Violated", "Replaces", "ReplacedBy", "RivalOf", "Rival"},
 	Step: {"Step.ID", "Step"},
 	Term: {
 		"Term.ID", "Term", "Terms", "Drop", "Citing", "Move.Of", "Pledged", "LastsTerm", "AfterTerm", "WithinTerm",
