@@ -200,5 +200,6 @@ func (pl *players) drop(c *capital, m terms.Move) {
 	m.Capital, m.Time = c.id, pl.now
 	played := &Played{Move: m, Outcome: string(node.Unknown), First: pl.now, Policy: true}
 	played.Fate = Fate{Is: FateLost, Due: pl.now, Stalled: true}
-	pl.report.Timeline = append(pl.report.Timeline, Item{Kind: ItemDropped, At: pl.now, RaftAt: pl.raftTime(), Move: played, Capital: c.id})
+	it := Item{Kind: ItemDropped, At: pl.now, RaftAt: pl.raftTime(), Move: played, Capital: c.id, Paused: c.paused != nil}
+	pl.report.Timeline = append(pl.report.Timeline, it)
 }

@@ -76,8 +76,9 @@ func (t *logTable) agreementClauses(a logAgreement) []string {
 func (t *logTable) whoIsBehind(a logAgreement) string {
 	lacks := func(n int) uint64 { return a.lacks[t.Nodes[n].Capital] }
 	name := func(n int) string {
-		reason := cmp.Or(terse.Only(t.Nodes[n].State == raftlogs.Down, " (down)"), terse.Only(t.Nodes[n].CutOff, " (cut-off)"))
-		return t.Words.NameAmid(t.Nodes[n].Capital) + text.Unbroken(reason)
+		x := &t.Nodes[n]
+		reason := cmp.Or(terse.Only(x.State == raftlogs.Down, " (down)"), terse.Only(x.Paused, " (paused)"), terse.Only(x.CutOff, " (cut-off)"))
+		return t.Words.NameAmid(x.Capital) + text.Unbroken(reason)
 	}
 	var clauses []string
 	for _, nodes := range t.groups(func(m, n int) bool { return lacks(m) == lacks(n) }) {

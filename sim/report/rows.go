@@ -160,8 +160,11 @@ func (t *runTeller) waitingRow(it *sim.Item) rows.Row {
 	row.IsNoun = it.Kind == sim.ItemDropped || it.Held || isOnlyDue(m)
 	switch {
 	case it.Kind == sim.ItemDropped:
-		row.Mark, row.What = "lost", noun+" is due, but its node is down; its policy will decide again after a restart"
-		row.Fate = "lost"
+		row.Mark, row.Fate = "lost", "lost"
+		row.What = noun + " is due, but its node is down; its policy will decide again after a restart"
+		if it.Paused {
+			row.What = noun + " is due, but its node is paused; its policy will decide again after the pause"
+		}
 		return row
 	case m.Index > 0 && m.Number <= t.state.LastNumber(m.Capital): // it has its row already
 		doubt := " got no response, and cannot tell yet whether the move was committed: "

@@ -42,17 +42,18 @@ type roundMove struct {
 // roundFinder sorts the rows of a run by their plans.
 type roundFinder struct {
 	*runTeller
-	table  []rows.Row
-	plans  [][]string        // for each row, the plans that it is about
-	rounds map[string]*round // by plan
-	spell  int
+	table   []rows.Row
+	plans   [][]string        // for each row, the plans that it is about
+	rounds  map[string]*round // by plan
+	spell   int
+	prompts []promptRow
 }
 
 // allWithSharedRounds is like [runTeller.all], but rounds that went alike share a row. Their other rows are
 // marked [rows.Shared].
 func (t *runTeller) allWithSharedRounds() []rows.Row {
 	timeline := t.run.Report.Timeline
-	isRepeated := func(it sim.Item) bool { return it.Move != nil && it.Move.Pos.Round > 0 }
+	isRepeated := func(it sim.Item) bool { return it.Pos.Round > 0 || it.Move != nil && it.Move.Pos.Round > 0 }
 	if !slices.ContainsFunc(timeline, isRepeated) {
 		return t.all()
 	}
@@ -66,6 +67,7 @@ func (t *runTeller) allWithSharedRounds() []rows.Row {
 		}
 	}
 	f.share(f.series())
+	f.sharePrompts()
 	return append(f.table, t.unended()...)
 }
 
@@ -85,6 +87,8 @@ func (f *roundFinder) takeItem(it *sim.Item) {
 			plans = append(plans, row.Events[i].Plan)
 		}
 		switch {
+		case row.Kind == rows.Nodes && (it.Kind == sim.ItemRead || it.Kind == sim.ItemSnapshot || it.Kind == sim.ItemSkipped):
+			f.prompts = append(f.prompts, promptRow{it, len(f.table), f.spell})
 		case row.Kind == rows.Nodes:
 			f.spell++
 			if it.Entry != nil {

@@ -57,7 +57,7 @@ type Gesture struct {
 // The verbs that a gesture can give to a step. One of a list can turn into another of the same list.
 var (
 	Moves      = []string{"consent", "veto", "object", "abstain", "propose", "amend"}
-	NodeFaults = []string{"crash", "isolate", "partition", "cut"}
+	NodeFaults = []string{"crash", "pause", "isolate", "partition", "cut"}
 )
 
 // Steps is the script of a file, with how each step is written.

@@ -47,7 +47,7 @@ func TestNodesAndVerbsOfAStep(t *testing.T) {
 		{"consent: deal, by: [a, b]", "a b", Moves},
 		{"say: hello, by: a", "a", nil},
 		{"crash: [a, b]", "a b", NodeFaults},
-		{"wipe: a", "a", []string{"wipe", "crash", "isolate", "partition", "cut"}},
+		{"wipe: a", "a", []string{"wipe", "crash", "pause", "isolate", "partition", "cut"}},
 		{"restart: a", "a", []string{"restart"}},
 		{"restart: everything", "", nil},
 		{"heal: a", "a", nil},

@@ -1,6 +1,7 @@
 package why
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -56,17 +57,17 @@ func firstPart(all *sim.FindingFacts) *sim.FindingFacts {
 // isIn reports whether another run with the same expectations fails in the same way.
 func (f *failure) isIn(r *sim.Report) bool {
 	found := r.Findings[f.index]
-	return hasFailed(found) && hasSymptom(found.Facts, f.facts)
+	return hasFailed(found) && f.hasSymptom(found.Facts, f.facts)
 }
 
 // hasSymptom reports whether some facts include a result of [firstPart].
-func hasSymptom(all, first *sim.FindingFacts) bool {
+func (f *failure) hasSymptom(all, first *sim.FindingFacts) bool {
 	if len(first.Parts) == 0 {
-		return symptomOf(all) == symptomOf(first)
+		return symptomOf(all, f.part.Raft) == symptomOf(first, f.part.Raft)
 	}
 	want := &first.Parts[0]
 	return slices.ContainsFunc(all.Parts, func(p sim.FoundPart) bool {
-		return p.Index == want.Index && p.Node == want.Node && hasSymptom(&p.FindingFacts, &want.FindingFacts)
+		return p.Index == want.Index && p.Node == want.Node && f.hasSymptom(&p.FindingFacts, &want.FindingFacts)
 	})
 }
 
@@ -79,9 +80,13 @@ type symptom struct {
 	isTimed, isPrompt bool // a limit on time also fails if there is nothing to measure
 	hasLeader         bool
 	logsConflict      bool
+
+	wrongRead string // the result of the first read that is not as expected
+	installs  int    // -1 for too few installed snapshots, 1 for too many
 }
 
-func symptomOf(f *sim.FindingFacts) symptom {
+// symptomOf takes what the expectation claims about Raft, which can be nil.
+func symptomOf(f *sim.FindingFacts, want *model.RaftClaim) symptom {
 	s := symptom{hasLeader: f.Leader != "", logsConflict: f.Logs != nil && f.Logs.Conflict > 0}
 	if f.Plan != nil {
 		end := endingOf(f.Plan)
@@ -90,7 +95,24 @@ func symptomOf(f *sim.FindingFacts) symptom {
 	if f.Slowest != nil {
 		s.isTimed, s.isPrompt = true, f.Slowest.IsPrompt()
 	}
+	if want == nil || f.Raft == nil {
+		return s
+	}
+	s.wrongRead = firstWrongRead(f.Raft.Reads, want.Reads)
+	if n, r := f.Raft.Installed, want.Installed; r != nil {
+		s.installs = cmp.Compare(n, min(max(n, r.Min), r.Max))
+	}
 	return s
+}
+
+// firstWrongRead returns "" if no result differs from the expected one. One expected word stands for each read.
+func firstWrongRead(got, want []string) string {
+	for i, result := range got {
+		if len(want) == 1 && result != want[0] || i < len(want) && result != want[i] {
+			return result
+		}
+	}
+	return ""
 }
 
 // faultsOf returns the faults that can be left out. A repair cannot: without it, a short crash would last for ever.

@@ -161,3 +161,26 @@ func TestAnInterruptedShrinkHasTheFewestFaultsSoFar(t *testing.T) {
 		t.Errorf("got %+v and the error %v, want a smaller case that is not called minimal", small, err)
 	}
 }
+
+// Without the pause, A's node stays leader, so the same expectation fails for another reason than the stale read.
+func TestASmallCaseKeepsTheReadThatWentWrong(t *testing.T) {
+	const text = `format: 2
+scenario: reads
+capitals: [a, b, c]
+script:
+  - {at: day 2, pause: a}
+  - {at: day 3, say: Hello, by: b}
+  - {at: day 4, resume: a, settle: false}
+  - {at: day 4, read: a, local: true, settle: false}
+  - {at: day 6, slow: [b, c], by: 5ms..10ms}
+expect:
+  - {node: a, role: follower, reads: fresh}
+`
+	small, err := why.Shrink(t.Context(), []byte(text), playText(t, text), testPlayer{t: t}.play)
+	if err != nil || small == nil {
+		t.Fatalf("got %v, %v", small, err)
+	}
+	if !strings.Contains(small.File, "pause: a") || !strings.Contains(small.File, "read: a") || strings.Contains(small.File, "slow:") {
+		t.Errorf("got\n%s", small.File)
+	}
+}

@@ -110,11 +110,13 @@ func (x *comparison) hindranceOf(p *pair, side int) Remark {
 	if !hasText {
 		return NoRemark
 	}
-	isMade, unheard := p.moves[side] != nil, r.unheard(m, opened)
+	isMade, unheard, dropped := p.moves[side] != nil, r.unheard(m, opened), r.dropped(m, opened)
 	switch {
 	case !isMade && unheard != nil && !unheard.Heard:
 		return Unheard
-	case !isMade && r.wasDropped(m, opened):
+	case !isMade && dropped != nil && dropped.Paused:
+		return NodePaused
+	case !isMade && dropped != nil:
 		return NodeDown
 	case isMade && unheard != nil && unheard.Heard:
 		return HeardLate

@@ -176,14 +176,18 @@ func (r *run) lastDeadline(plan string) *terms.Event {
 	return nil
 }
 
-// wasDropped reports whether a policy's move like m was due while its node was down, after a time.
-func (r *run) wasDropped(m *move, after terms.Instant) bool {
-	return slices.ContainsFunc(r.Timeline, func(it sim.Item) bool {
+// dropped returns the item of a policy's move like m that was due while its node was stopped, after a time, or nil.
+func (r *run) dropped(m *move, after terms.Instant) *sim.Item {
+	i := slices.IndexFunc(r.Timeline, func(it sim.Item) bool {
 		if it.Kind != sim.ItemDropped || it.At < after {
 			return false
 		}
 		return it.Move.Capital == m.Capital && it.Move.Plan == m.Plan && (it.Move.Verb == m.Verb || it.Move.Verb == "")
 	})
+	if i < 0 {
+		return nil
+	}
+	return &r.Timeline[i]
 }
 
 // opened returns when a version of a plan was committed. It reports false if the run lacks that version.

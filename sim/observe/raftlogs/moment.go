@@ -19,6 +19,7 @@ type Node struct {
 	Role     string // as in hashicorp/raft; "" while it is down
 	RaftTerm uint64
 	CutOff   bool // it runs, and cannot record a move
+	Paused   bool // it stands still, and keeps its role
 
 	applied, commit uint64                           // moves of the record, and an index of the log
 	before          struct{ applied, commit uint64 } // when it went down
@@ -126,7 +127,7 @@ func (n *Node) Stop() {
 		n.before.applied, n.before.commit = n.applied, n.commit
 	}
 	n.Role, n.applied, n.commit = "", 0, 0
-	n.ledWhenCutOff = false
+	n.ledWhenCutOff, n.Paused = false, false
 }
 
 // Advance notes the node's Raft term and commit index.

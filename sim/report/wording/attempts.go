@@ -257,14 +257,15 @@ func (w Words) noChanceLines(s account.Stage) []string {
 		lead := w.ListAll(who) + " had no chance to vote"
 		nodes := w.Its(who) + " node" + terse.Only(len(who) > 1, "s")
 		hindrance := account.NoChance(a)
+		stopped := Stopped(slices.ContainsFunc(hindrance.By, func(f *account.Failure) bool { return f.Pauses(a.Capital) }))
 		switch {
 		case len(hindrance.By) == 0: // as in a report that hides the nodes
 			return lead + ", because of a fault."
 		case hindrance.Is == account.Unheard:
 			return lead + ": " + nodes + " never heard about the vote."
 		case len(who) > 1:
-			return lead + ": " + nodes + " were down when the vote closed."
+			return lead + ": " + nodes + " were " + stopped + " when the vote closed."
 		}
-		return lead + ": " + nodes + " was down when the vote closed."
+		return lead + ": " + nodes + " was " + stopped + " when the vote closed."
 	})
 }

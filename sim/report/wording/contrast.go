@@ -151,8 +151,8 @@ func (t Contraster) remark(c *contrast.Cell) string {
 	switch c.Remark {
 	case contrast.Needed:
 		return "needed " + t.moves(c.Others) + inNamedStage(c.Stage)
-	case contrast.NodeDown:
-		return "the node was down"
+	case contrast.NodeDown, contrast.NodePaused:
+		return "the node was " + Stopped(c.Remark == contrast.NodePaused)
 	case contrast.Unheard:
 		return "the node did not receive the plan in time"
 	case contrast.PastDeadline:

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/simtest/every"
 	"github.com/parley-sim/parley/sim/simtest/golden"
@@ -19,7 +20,7 @@ func TestEveryKindHasWords(t *testing.T) {
 		if w.Heading == "" {
 			t.Errorf("%s has no heading", kind)
 		}
-		if !kind.Repairs() && (w.Cause.One == "" || w.Cause.Many == "") {
+		if canBeCause := !kind.Repairs() && kind.Traits().Effect != model.Prompts; canBeCause && (w.Cause.One == "" || w.Cause.Many == "") {
 			t.Errorf("%s has no noun as a cause", kind)
 		}
 	}

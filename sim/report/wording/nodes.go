@@ -10,6 +10,14 @@ import (
 	"github.com/parley-sim/parley/sim/text"
 )
 
+// Stopped says how a node that answers nobody is: "paused" or "down".
+func Stopped(isPaused bool) string {
+	if isPaused {
+		return "paused"
+	}
+	return "down"
+}
+
 // OfNode words a read, a snapshot or what a resumed leader does, and returns "" for any other item.
 // It also reports whether Raft did that by itself, and not for a step.
 func (w Words) OfNode(it *sim.Item) (told string, isRafts bool) {
@@ -36,6 +44,21 @@ func (w Words) OfNode(it *sim.Item) (told string, isRafts bool) {
 	default:
 		return fmt.Sprintf("%s takes a snapshot up to index %d, and compacts its log", node(), s.Index), false
 	}
+}
+
+// LabelOfNode returns the label of a read or a snapshot on a node's lane, and "" for any other item.
+func LabelOfNode(it *sim.Item) string {
+	switch {
+	case it.Read != nil:
+		return it.Read.Result + " read"
+	case it.Kind == sim.ItemInstalled:
+		return "installs a snapshot"
+	case it.Kind != sim.ItemSnapshot:
+		return ""
+	case it.Snapshot == nil:
+		return "takes no snapshot"
+	}
+	return "takes a snapshot"
 }
 
 func (w Words) read(it *sim.Item) string {

@@ -132,7 +132,7 @@ func (e *Engine) boardOf(ctx context.Context, q *question) (*board, error) {
 	}
 	played := q.reading.played.Load()
 	shown := direct
-	if hasFaults(q.s) && e.player != nil {
+	if q.s.HasFaults() && e.player != nil {
 		f, err := e.faulted(ctx, q)
 		if err != nil {
 			return nil, err

@@ -42,7 +42,7 @@ func (e *Engine) compare(ctx context.Context, q *question) (*comparison, error) 
 		return nil, err
 	}
 	var onNodes *faulted
-	if hasFaults(q.s) && e.player != nil { // as the tabs above it
+	if q.s.HasFaults() && e.player != nil { // as the tabs above it
 		if onNodes, err = e.faulted(ctx, q); err != nil {
 			return nil, err
 		}

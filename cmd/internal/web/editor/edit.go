@@ -118,7 +118,7 @@ func editPlan(ctx context.Context, q *question, progress func(any)) (f *sourceFi
 	case q.lesson != nil:
 		f, err = q.pressInExercise(ctx, end, c.Plan, values)
 	default:
-		if len(q.Text) > longFile && !hasFaults(q.s) {
+		if len(q.Text) > longFile && !q.s.HasFaults() {
 			foresee(end, ctx, c.Plan, values, progress)
 		}
 		plan, err = press(end, f, c.Plan, values)

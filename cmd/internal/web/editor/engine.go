@@ -346,7 +346,7 @@ func list() (*List, error) {
 			return nil, err
 		}
 		m := end.Standing(opening(end, ""), true)
-		if hasFaults(s) { // they were not played, and can turn the outcome
+		if s.HasFaults() { // they were not played, and can turn the outcome
 			m.Badge, m.BadgeSymbol = "WITH FAULTS", recap.Fault
 		}
 		parties := capitalsThat(&s.Charter, func(id string) bool { return s.Charter.Capital(id).Role != terms.Observer })

@@ -14,11 +14,6 @@ import (
 	"github.com/parley-sim/parley/sim/text"
 )
 
-// hasFaults reports whether a script does anything to the nodes.
-func hasFaults(s *model.Scenario) bool {
-	return slices.ContainsFunc(s.Script, func(step model.Step) bool { return step.Fault != nil })
-}
-
 // opensOnRun reports whether the run of a file says more than its board: it has faults, or no party has limits.
 func opensOnRun(s *model.Scenario) bool {
 	hasLimits := func(p model.Party) bool {
@@ -147,7 +142,7 @@ func (f *faulted) board(ctx context.Context, q *question, plan string) (*board, 
 // withFaults corrects a mark, which comes from a run without nodes. A ✓ stays only if the file's faults, played on
 // nodes after the press, change nothing.
 func (e *Engine) withFaults(ctx context.Context, q *question, plan string, m Mark) Mark {
-	if !hasFaults(q.s) || m.Pass == nil || m.Forbidden {
+	if !q.s.HasFaults() || m.Pass == nil || m.Forbidden {
 		return m
 	}
 	if *m.Pass && e.survivesFaults(ctx, q, plan, m) {
@@ -209,16 +204,25 @@ func (e *Engine) run(ctx context.Context, q *question) (*Run, error) {
 
 // repairs says what to repair, so that a majority of the machines is connected again.
 func repairs(c *recap.Conference, events []sim.Event) string {
-	isDown := map[string]bool{}
+	last := map[string]sim.EventKind{}
 	for _, e := range events {
-		if e.Kind == sim.EventUp || e.Kind == sim.EventDown {
-			isDown[e.Capital] = e.Kind == sim.EventDown
+		switch e.Kind {
+		case sim.EventUp, sim.EventDown, sim.EventPaused, sim.EventResumed:
+			last[e.Capital] = e.Kind
 		}
 	}
-	down := capitalsThat(&c.Scenario.Charter, func(id string) bool { return isDown[id] && c.Scenario.Charter.Capital(id).VotesInRaft() })
+	charter := &c.Scenario.Charter
+	votersAfter := func(kind sim.EventKind) []string {
+		return capitalsThat(charter, func(id string) bool { return last[id] == kind && charter.Capital(id).VotesInRaft() })
+	}
 	repair := "Restore enough links to form a quorum."
-	if len(down) > 0 {
+	switch down, paused := votersAfter(sim.EventDown), votersAfter(sim.EventPaused); {
+	case len(down) > 0 && len(paused) > 0:
+		repair = "Restart or resume enough of these nodes: " + c.Wording.List(slices.Concat(down, paused)) + "."
+	case len(down) > 0:
 		repair = "Restart enough of these nodes: " + c.Wording.List(down) + "."
+	case len(paused) > 0:
+		repair = "Resume enough of these nodes: " + c.Wording.List(paused) + "."
 	}
 	return "Moves cannot be committed without a quorum. " + repair
 }

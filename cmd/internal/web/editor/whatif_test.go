@@ -124,7 +124,7 @@ func randomGesture(r *rand.Rand, s *model.Scenario) object {
 		"step":    r.IntN(max(len(s.Script), 1)),
 		"at":      r.IntN(10)*day + pick(r, 0, 0, 3600, 60),
 		"for":     pick(r, 0, 3600, 2*day),
-		"verb":    pick(r, "veto", "object", "consent", "abstain", "propose", "amend", "crash", "isolate", "partition", "cut"),
+		"verb":    pick(r, "veto", "object", "consent", "abstain", "propose", "amend", "crash", "pause", "isolate", "partition", "cut"),
 		"typed":   pick(r, "2d", "1d12h", "", "soon", "3d # no comment", "1d}, {at: 2d"),
 		"capital": capital(),
 		"other":   capital(),

@@ -100,7 +100,7 @@ const (
 	markWaiting   = "waiting" // a move is made, and cannot be recorded yet
 	markArrival   = "arrival" // that move is recorded or refused
 	markDropped   = "dropped"
-	markFault     = "fault" // one that takes no time
+	markFault     = "fault" // one that takes no time, or a read or a snapshot
 	markViolation = "violation"
 	markExtension = "extension"
 )

@@ -42,10 +42,14 @@ func TestEveryKindOfFault(t *testing.T) {
 			if fault == nil || fault.Kind != kind || len(fault.Capitals)+len(fault.Links)+len(fault.Sides) == 0 && !kind.Repairs() {
 				t.Fatalf("the parser reads %s as %+v", example[1], fault)
 			}
-			checkFaultHasEffect(t, run, playStep(t, kind, idleStep))
 			film := filmOf(run)
-			checkFaultHasWords(t, &film, run.Scenario, fault)
-			checkFaultHasRow(t, run)
+			if run.Scenario.Script[last].IsFault() {
+				checkFaultHasEffect(t, run, playStep(t, kind, idleStep))
+				checkFaultHasWords(t, &film, run.Scenario, fault)
+				checkFaultHasRow(t, run)
+			} else if !slices.ContainsFunc(film.Steps, func(x filmStep) bool { return x.Kind == string(kind) && x.Text != "" }) {
+				t.Errorf("the report has no words for it: %+v", film.Steps)
+			}
 			if !isDrawn(film.Course, last) {
 				t.Errorf("the timeline has no span or mark for it, and none that it ends: %+v", film.Course)
 			}
@@ -75,6 +79,8 @@ func playStep(t *testing.T, kind model.FaultKind, step string) *Run {
 		script = append(script, fmt.Sprintf("- {at: day %d, say: Hello, by: hill}", day))
 	}
 	switch { // a repair needs something to end
+	case kind == model.FaultResume:
+		script = append(script, "- {at: 1h, pause: north}")
 	case kind == model.FaultRestart:
 		script = append(script, "- {at: 1h, crash: north}")
 	case kind.Repairs():
@@ -98,7 +104,7 @@ func symptomsOf(run *Run) map[string]int {
 	symptoms := map[string]int{}
 	for _, e := range run.Events {
 		switch e.Kind {
-		case sim.EventUp, sim.EventDown, sim.EventCampaign:
+		case sim.EventUp, sim.EventDown, sim.EventPaused, sim.EventResumed, sim.EventCampaign:
 			symptoms[e.Capital+": "+string(e.Kind)]++
 		}
 	}
@@ -148,7 +154,7 @@ func TestEveryLinkFaultHasASign(t *testing.T) {
 		key := regexp.MustCompile(`"to":1,"(\w+)":`).FindSubmatch(line)
 		if key == nil {
 			t.Errorf("%s: the page gets the link as %s: add the fault to filmLine and machines.take", name, line)
-		} else if !strings.Contains(signs, "\n  "+string(key[1])+": {") {
+		} else if !strings.Contains(signs, "\n  "+string(key[1])+": {") && !strings.Contains(signs, string(key[1])+" = 0") { // or it is part of another sign
 			t.Errorf("%s: SIGNS in signs.js has no entry %q", name, key[1])
 		}
 	}

@@ -76,6 +76,7 @@ type happenings struct {
 	Logs     [][5]float64 `json:"logs,omitempty"`      // entries that were stored in a Raft log or removed from it: see the type happenings
 	StandIns []int        `json:"stand_ins,omitempty"` // the indexes of the items of Logs that store a stand-in: see sim.Event
 	Held     [][5]float64 `json:"held,omitempty"`      // changes of what else a machine holds: see the type happenings
+	Paused   [][3]float64 `json:"paused,omitempty"`    // Raft time in ms, index of the capital, and 1 if its node is paused from then on, or else 0
 	Entries  []logEntry   `json:"entries,omitempty"`   // what each entry of any log is; only a run that has these has commit indexes and snapshots
 	Applied  [][3]float64 `json:"applied,omitempty"`   // Raft time in ms, index of the capital, how many moves of the record its machine has applied
 	Steps    []filmStep   `json:"steps,omitempty"`     // the timeline, in words
@@ -232,7 +233,8 @@ type filmLine struct {
 	Drop float64 `json:"drop,omitempty"` // the share of the messages that are lost, from 0 to 1
 	Slow float64 `json:"slow,omitempty"` // the additional delay of each message, in milliseconds
 
-	Entries bool `json:"entries,omitempty"` // log entries are lost, but votes and heartbeats arrive
+	Jitter  float64 `json:"jitter,omitempty"`  // the delay of a message is up to this much less than Slow
+	Entries bool    `json:"entries,omitempty"` // log entries are lost, but votes and heartbeats arrive
 }
 
 // filmReach says which capitals are connected well enough to lead (Majority) or to record moves

@@ -42,7 +42,8 @@ type machine struct {
 	stored  int     // how many moves of the record are in the log or in a snapshot
 	applied int     // how many moves of the record the machine has applied
 	held    held
-	stands  bool // it has begun its Raft term, as a candidate
+	paused  float64 // as in happenings.Paused
+	stands  bool    // it has begun its Raft term, as a candidate
 }
 
 // held is the content of an item of happenings.Held.
@@ -68,7 +69,8 @@ func (m *machines) take(e *sim.Event, out *happenings) {
 	case sim.EventLine:
 		from, to := placeIn(m.capitals, e.From), placeIn(m.capitals, e.To)
 		if from >= 0 && to >= 0 && e.Line != nil {
-			out.Lines = append(out.Lines, filmLine{t, from, to, e.Line.Cut, e.Line.Held, e.Line.Drop, millis(e.Line.Slow), e.Line.LosesEntries})
+			out.Lines = append(out.Lines, filmLine{T: t, From: from, To: to, Cut: e.Line.Cut, Held: e.Line.Held, Drop: e.Line.Drop,
+				Slow: millis(e.Line.Slow), Jitter: millis(e.Line.Jitter), Entries: e.Line.LosesEntries})
 		}
 	case sim.EventReach:
 		out.Reach = append(out.Reach, filmReach{T: t, Majority: placesIn(m.capitals, e.Majority), Record: placesIn(m.capitals, e.CanRecord)})
@@ -79,11 +81,16 @@ func (m *machines) take(e *sim.Event, out *happenings) {
 	}
 	x, place := &m.machines[c], float64(c)
 	role, term, applied, stored, now := x.role, x.term, x.applied, x.stored, x.held
+	paused := x.paused
 	switch e.Kind {
 	case sim.EventUp:
 		role = roleCode("Follower")
 	case sim.EventDown:
-		role, applied = 0, 0
+		role, applied, paused = 0, 0, 0
+	case sim.EventPaused:
+		paused = 1
+	case sim.EventResumed:
+		paused = 0
 	case sim.EventRole, sim.EventLeader:
 		if e.Kind == sim.EventRole {
 			role = roleCode(e.Role)
@@ -137,6 +144,10 @@ func (m *machines) take(e *sim.Event, out *happenings) {
 	if role != x.role || term != x.term {
 		x.role, x.term = role, term
 		out.Roles = append(out.Roles, [4]float64{t, place, role, float64(term)})
+	}
+	if paused != x.paused {
+		x.paused = paused
+		out.Paused = append(out.Paused, [3]float64{t, place, paused})
 	}
 	if now != x.held {
 		x.held = now

@@ -72,7 +72,7 @@ func eventsBefore(item *sim.Item, events []sim.Event, done int) int {
 // isFault reports whether only a fault of the script causes an event, once the run has begun.
 func isFault(e *sim.Event) bool {
 	switch e.Kind {
-	case sim.EventLine, sim.EventUp, sim.EventDown, sim.EventReach:
+	case sim.EventLine, sim.EventUp, sim.EventDown, sim.EventPaused, sim.EventResumed, sim.EventReach:
 		return true
 	}
 	return e.Kind == sim.EventRole && e.Role == "Shutdown"

@@ -696,7 +696,7 @@ export class Lanes {
   explainLane(c, { t, s }) {
     if (this.run.still) return `${this.run.name(c)}, ${when(s, this.run)}`;
     const [role, term] = this.run.role[c].at(t);
-    const words = this.run.roleAt(c, t);
+    const words = this.run.stateAt(c, t);
     const can = this.run.reach.at(t);
     let text = `${this.run.name(c)}, ${when(s, this.run)}: ${words}`;
     if (role !== DOWN) text += `, Raft term ${term}, ${count(this.run.applied[c].at(t), "move")} applied`;

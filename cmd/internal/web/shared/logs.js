@@ -62,7 +62,7 @@ export class Logs {
     const room = Math.max(Math.floor(forBoxes / this.boxWidth), this.exact ? 2 : 5);
     const logs = run.logsAt(t);
     const all = run.members(t).map((c) => ({ c, log: logs[c], name: run.name(c), role: run.role[c].at(t)[0],
-      does: run.roleAt(c, t), term: run.role[c].at(t)[1], ...run.held[c].at(t), commit: run.commitAt(c, t) }));
+      does: run.stateAt(c, t), term: run.role[c].at(t)[1], ...run.held[c].at(t), commit: run.commitAt(c, t) }));
     const machines = this.exact ? folded(all, this.height) : all;
     const state = JSON.stringify([width, this.back, this.index, this.chosen, run.moves(t), machines.map((m) => ({ ...m, log: [...m.log] }))]);
     this.t = t;

@@ -1,12 +1,16 @@
 // The marks on a canvas, such as the mark of a move or of a fault. No two kinds differ only in
 // colour, so a reader need not see the colours.
 
+const REPAIRS = ["heal", "restart", "release", "resume"];
+const OF_NODES = ["read", "snapshot", "skipped", "installed", "still-leads", "steps-down"]; // neither faults nor moves that wait
+
 /** kindOf returns the kind of mark for a step. */
 export function kindOf(step) {
   if (step.decided) return step.decided === "adopted" ? "adopted" : "failed";
   if (step.refused) return "refused";
   if (step.kind === "election") return "election";
-  if (step.machine) return step.kind === "fault" ? (step.verb === "heal" || step.verb === "restart" || step.verb === "release" ? "mended" : "fault") : "waiting";
+  if (step.kind === "fault" && step.machine) return REPAIRS.includes(step.verb) ? "mended" : "fault";
+  if (step.machine) return OF_NODES.includes(step.kind) ? "other" : "waiting";
   switch (step.verb) {
     case "consent": case "lift": case "extend": return "consent";
     case "object": case "veto": case "denounce": case "report": return "object";
@@ -21,7 +25,7 @@ export const MARK_WORDS = {
   text: "proposes or amends", consent: "consents; an obligation is done", object: "objects or vetoes; a violation",
     abstain: "abstains, withdraws or leaves; an obligation is due", pledge: "pledges",
   adopted: "a plan is adopted", failed: "a plan fails or collapses", refused: "a move is refused", fault: "a fault", mended: "a fault ends",
-  election: "elected Raft leader", waiting: "a move is pending or unacknowledged", other: "another move",
+  election: "elected Raft leader", waiting: "a move is pending or unacknowledged", other: "another move, a read or a snapshot",
 };
 
 /** colourOf returns the name of the CSS variable with the colour of a mark. */

@@ -37,7 +37,7 @@ function inScenarioTime(film, start) {
 /** political returns a film, or a part of one, without anything about machines. */
 export function political(film, start) {
   return inScenarioTime({
-    ...film, political: true, clock: [], roles: [], lines: [], reach: [], stored: [], logs: [], held: [], entries: [], applied: [], messages: null, details: null,
+    ...film, political: true, clock: [], roles: [], lines: [], reach: [], stored: [], logs: [], held: [], paused: [], entries: [], applied: [], messages: null, details: null,
     steps: film.steps?.filter((s) => !s.machine).map((s) => ({ ...s, text: s.plain ?? s.text })),
     plans: film.plans?.map((p) => ({ ...p, lines: p.lines.map((l) => ({ ...l, machine: false })) })),
     ending: film.ending && { ...film.ending, findings: film.ending.findings.filter((f) => !f.machine), checks: [], warnings: [] },
@@ -68,6 +68,7 @@ export class Run {
     this.committed = new Map(); // see committedTerm
     this.standIns = new Set(film.stand_ins); // indexes in this.logs
     this.held = film.capitals.map(() => new Track({ commit: 0, snapshot: 0, noVote: false }));
+    this.paused = film.capitals.map(() => new Track(false));
     this.entries = new Map(); // empty if the trace has no commit indexes and snapshots
     this.applied = film.capitals.map(() => new Track(0));
     this.lines = [];
@@ -102,6 +103,7 @@ export class Run {
     this.logs = this.logs.concat(all(film.logs));
     for (const e of all(film.entries)) this.entries.set(`${e.index} ${e.term}`, e);
     for (const [t, c, commit, snapshot, noVote] of all(film.held)) this.held[c].push(t, { commit, snapshot, noVote: noVote === 1 });
+    for (const [t, c, paused] of all(film.paused)) this.paused[c].push(t, paused === 1);
     for (const [t, c, n] of all(film.applied)) this.applied[c].push(t, n);
     for (const line of all(film.lines)) {
       this.lines.push(line);
@@ -152,6 +154,25 @@ export class Run {
       at: this.clock[countUpTo(days, t) - 1]?.[1] ?? this.start }));
     this.steps = [...small, ...main].sort((a, b) => a.t - b.t);
     this.stepTimes = this.steps.map((s) => s.t);
+  }
+
+  /**
+   * pausedAt returns the capitals whose nodes are paused at a Raft time. They keep their roles.
+   * @param {number} t
+   * @returns {number[]}
+   */
+  pausedAt(t) {
+    return this.paused.flatMap((track, c) => (track.at(t) ? [c] : []));
+  }
+
+  /**
+   * stateAt returns the role of a node in words, and says if the node is paused.
+   * @param {number} c
+   * @param {number} t
+   * @returns {string}
+   */
+  stateAt(c, t) {
+    return this.roleAt(c, t) + (this.paused[c].at(t) ? ", paused" : "");
   }
 
   /** roleAt returns the role of a machine in words. Only a run with commit indexes also says when a

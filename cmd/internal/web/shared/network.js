@@ -44,7 +44,8 @@ export class Network {
     const disc = s("circle.disc", { cx: x, cy: y, r: c.votes ? r : r * 0.7 });
     const star = s("path.star", { d: starPath(x, y, r * 0.72) });
     const cross = s("path.cross", { d: `M${x - r * 0.5} ${y - r * 0.5}L${x + r * 0.5} ${y + r * 0.5}M${x + r * 0.5} ${y - r * 0.5}L${x - r * 0.5} ${y + r * 0.5}` });
-    return { g: s("g.node", {}, ring, disc, star, cross, label), label };
+    const bars = s("path.bars", { d: `M${x - r * 0.28} ${y - r * 0.45}v${r * 0.9}m${r * 0.56} 0v${-r * 0.9}` });
+    return { g: s("g.node", {}, ring, disc, star, cross, bars, label), label };
   }
 
   /** @returns {{width: number, height: number}} the room that the page gives the picture now */
@@ -120,13 +121,15 @@ export class Network {
     const roles = run.role.map((track) => track.at(t));
     const lines = run.linesAt(t);
     const voteless = run.voteless(t);
-    const state = JSON.stringify([reach?.t, leader, roles, lines, voteless]);
+    const paused = run.pausedAt?.(t) ?? []; // a class and the visualizer have no pauses
+    const state = JSON.stringify([reach?.t, leader, roles, lines, voteless, paused]);
     if (state === this.state) return;
     this.state = state;
     run.capitals.forEach((_, c) => {
       const classes = ["node"];
       const [role] = roles[c];
       if (role === DOWN) classes.push("down");
+      if (paused.includes(c)) classes.push("paused");
       if (role === EXPELLED) classes.push("expelled");
       if (role === CANDIDATE || role === ASKS_ONLY) classes.push("candidate");
       if (role === LEADER) classes.push(c === leader ? "leader" : "deposed");
@@ -135,9 +138,9 @@ export class Network {
       if (reach && !reach.majority.includes(c) && !follows) classes.push(reach.record.includes(c) ? "relayed" : "apart");
       this.nodes[c].g.setAttribute("class", classes.join(" "));
     });
-    put(this.lines, this.drawWorkingLines(lines, roles, leader), this.drawFaults(lines));
+    put(this.lines, this.drawWorkingLines(lines, roles, leader, paused), this.drawFaults(lines));
     put(this.legend, legendOf(lines));
-    setText(this.words, this.sentence(leader, roles, reach, lines, voteless));
+    setText(this.words, this.sentence(leader, roles, reach, lines, voteless, paused));
   }
 
   /** showMessages draws the messages of a step (see Arrow in package raftsteps). They share one label. */
@@ -176,13 +179,13 @@ export class Network {
 
   /** drawWorkingLines draws the lines without faults. In a large conference, it draws only the
       lines of the leader. */
-  drawWorkingLines(lines, roles, leader) {
+  drawWorkingLines(lines, roles, leader, paused) {
     const n = this.run.capitals.length;
     const bad = new Set(lines.filter((l) => l.cut || l.held || l.drop >= 1).flatMap((l) => [l.from * 1000 + l.to, l.to * 1000 + l.from]));
     const all = [];
     for (let a = 0; a < n; a++) {
       for (let b = a + 1; b < n; b++) {
-        if ([a, b].some((c) => isAbsent(roles[c][0])) || bad.has(a * 1000 + b)) continue;
+        if ([a, b].some((c) => isAbsent(roles[c][0]) || paused.includes(c)) || bad.has(a * 1000 + b)) continue;
         const leads = a === leader || b === leader;
         if (n > FEW && !leads) continue;
         const [p, q] = [this.places[a], this.places[b]];
@@ -233,15 +236,19 @@ export class Network {
     return [0.5, 0.42, 0.38, 0.33, 0.28].reduce((best, share) => (room(share) > room(best) ? share : best));
   }
 
-  sentence(leader, roles, reach, lines, voteless) {
+  sentence(leader, roles, reach, lines, voteless, paused) {
     const { run } = this;
     const parts = [];
     if (leader >= 0) {
-      const cut = reach && !reach.majority.includes(leader) ? ", but cannot reach a quorum" : "";
+      const cut = reach && !reach.majority.includes(leader) && !paused.includes(leader) ? ", but cannot reach a quorum" : "";
       parts.push(`${run.name(leader)}'s node is the Raft leader (Raft term ${roles[leader][1]})${cut}.`);
     } else parts.push("There is no Raft leader.");
     const down = roles.flatMap(([role], c) => (role === DOWN ? [run.name(c)] : []));
     if (down.length) parts.push(`${and(down)} ${down.length === 1 ? "is" : "are"} ${run.live ? "not responding" : "down"}.`);
+    for (const c of paused) {
+      const keeps = roles[c][0] === LEADER && c !== leader ? `, and still has the role of leader in Raft term ${roles[c][1]}` : "";
+      parts.push(`${run.name(c)}'s node is paused${keeps}.`);
+    }
     const expelled = roles.flatMap(([role], c) => (role === EXPELLED ? [run.name(c)] : []));
     if (expelled.length) parts.push(`${and(expelled)} ${expelled.length === 1 ? "is" : "are"} expelled.`);
     const starting = roles.flatMap(([role], c) => (role === STARTING ? [run.name(c)] : []));
@@ -252,7 +259,7 @@ export class Network {
     }
     if (reach) {
       const voters = run.capitals.filter((_, c) => run.votes(c, reach.t)).length;
-      const apart = run.capitals.flatMap((c, i) => (!reach.record.includes(i) && !isAbsent(roles[i][0]) ? [c.name] : []));
+      const apart = run.capitals.flatMap((c, i) => (!reach.record.includes(i) && !isAbsent(roles[i][0]) && !paused.includes(i) ? [c.name] : []));
       const relayed = run.capitals.flatMap((c, i) => (run.votes(i, reach.t) && reach.record.includes(i) && !reach.majority.includes(i) ? [c.name] : []));
       if (reach.blocked) parts.push(reach.blocked);
       else if (reach.near_limit) parts.push("The quorum depends on links that are near Raft's time limit.");
@@ -279,7 +286,8 @@ export class Network {
 }
 
 function same(a, b) {
-  return !!a.cut === !!b.cut && !!a.held === !!b.held && (a.drop ?? 0) === (b.drop ?? 0) && (a.slow ?? 0) === (b.slow ?? 0) && !!a.entries === !!b.entries;
+  return !!a.cut === !!b.cut && !!a.held === !!b.held && (a.drop ?? 0) === (b.drop ?? 0) && (a.slow ?? 0) === (b.slow ?? 0) &&
+    a.jitter === b.jitter && !!a.entries === !!b.entries;
 }
 
 /** along returns the point at a share of the way from a to b. */

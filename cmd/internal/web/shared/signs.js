@@ -2,14 +2,15 @@
 
 import { h, s } from "./dom.js";
 
-/** @typedef {{cut?: boolean, held?: boolean, entries?: boolean, drop?: number, slow?: number}} Faults */
+/** @typedef {{cut?: boolean, held?: boolean, entries?: boolean, drop?: number, slow?: number, jitter?: number}} Faults */
+/** @typedef {Exclude<keyof Faults, "jitter">} Kind */
 /** @typedef {{shape: string, words: (lines: Faults[]) => string}} Sign */
 
 const range = (/** @type {number[]} */ all) => [...new Set([Math.min(...all), Math.max(...all)])].join(" to ");
 
 /**
  * SIGNS has a sign for each fault of a line (see filmLine in package page), the worst first.
- * @type {Record<keyof Faults, Sign>}
+ * @type {Record<Kind, Sign>}
  */
 const SIGNS = {
   cut: { shape: "M-4.5 -4.5l9 9m0 -9l-9 9", words: () => "cut" },
@@ -19,10 +20,10 @@ const SIGNS = {
     shape: "M0 -6v11M-4.5 1L0 5.5 4.5 1",
     words: (lines) => `loses ${range(lines.map((line) => Math.round((line.drop ?? 0) * 100)))}% of messages`,
   },
-  slow: { shape: "M0 -6V0.5H5", words: (lines) => `${range(lines.map((line) => line.slow ?? 0))} ms slower` },
+  slow: { shape: "M0 -6V0.5H5", words: (lines) => `${range(lines.flatMap(({ slow = 0, jitter = 0 }) => [slow - jitter, slow]))} ms slower` },
 };
 
-const KINDS = /** @type {(keyof Faults)[]} */ (Object.keys(SIGNS));
+const KINDS = /** @type {Kind[]} */ (Object.keys(SIGNS));
 
 /** @param {Faults} line */
 export const hasFault = (line) => KINDS.some((kind) => line[kind]);
@@ -36,7 +37,7 @@ export function kindOf(line) {
 }
 
 /**
- * @param {keyof Faults} kind
+ * @param {Kind} kind
  * @param {{x: number, y: number}} place
  */
 export function faultSign(kind, { x, y }) {

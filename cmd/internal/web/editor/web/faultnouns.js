@@ -15,4 +15,8 @@ export const FAULT_NOUNS = {
   wipe: "lost disk",
   chair: "leadership transfer",
   timeout: "timeout",
+  pause: "pause",
+  resume: "resume",
+  read: "read",
+  snapshot: "snapshot",
 };

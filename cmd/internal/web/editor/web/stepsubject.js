@@ -13,6 +13,7 @@ import { TermSheet } from "../../shared/termsheet.js";
 
 /** @type {Record<string, string>} */
 const MOVES = { consent: "consents", veto: "vetoes", object: "objects", abstain: "abstains", propose: "proposes", amend: "amends" };
+const PROMPTS = ["read", "snapshot"]; // they are edited like faults, but are none
 
 /**
  * lengthOf writes seconds as a script does: 1d12h.
@@ -71,7 +72,7 @@ export class StepSubject {
     this.form = form;
     this.handle = handle;
     this.step = step;
-    this.name = handle.isFault ? "The fault" : "The move";
+    this.name = PROMPTS.includes(handle.verb) ? "The step" : handle.isFault ? "The fault" : "The move";
     /** @type {Choice} */
     this.chosen = {};
     this.sheet = new TermSheet((setting) => this.choose({ drop: false, ...setting }));

@@ -44,17 +44,18 @@ function keysOfMoves() {
 function keysOfNodes() {
   return [
     [line("leads"), "The node is the Raft leader"],
-    [mark("of-node"), "The node times out, or is made the leader"],
+    [mark("of-node"), "The node times out, is made the leader, is read, or takes or installs a snapshot"],
     [line("waits"), "A move is waiting to be committed"],
     [area("copy"), "The node is behind: its copy of the plan is out of date"],
     [area("trouble.down"), "The node is down"],
     [area("trouble.wiped"), "The node is down, and has lost its disk"],
+    [area("trouble.paused"), "The node is paused, and keeps its role"],
     [area("trouble.apart"), "The node is separated by a network partition"],
     [area("trouble.link.of-cut"), "A link is cut"],
     [area("trouble.link"), "A link is slow, lossy or held"],
     [area("trouble.stalled"), "The node has no quorum or no leader"],
     [area("unobserved"), "The live page was not observing the nodes"],
-    ["★ ✕", "In the network diagram: the leader, and a node that is down"],
+    ["★ ✕ ‖", "In the network diagram: the leader, a node that is down, and a paused node"],
   ];
 }
 

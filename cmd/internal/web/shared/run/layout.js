@@ -11,7 +11,7 @@ export const TRACK = 18; // px: the height of a fault, on a line or below it
 export const GRIP = 6; // px: half the width of the grip at a fault's end
 
 /** @type {Record<string, string>} the look of a node's fault; any other is one of links */
-export const TROUBLES = { crash: "down", wipe: "wiped", partition: "apart", isolate: "apart" };
+export const TROUBLES = { crash: "down", pause: "paused", wipe: "wiped", partition: "apart", isolate: "apart" };
 
 /**
  * isUnfolded says whether a plan has its rows and its moves in the picture.

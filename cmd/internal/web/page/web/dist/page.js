@@ -76,11 +76,14 @@
   }
 
   // cmd/internal/web/shared/marks.js
+  var REPAIRS = ["heal", "restart", "release", "resume"];
+  var OF_NODES = ["read", "snapshot", "skipped", "installed", "still-leads", "steps-down"];
   function kindOf(step) {
     if (step.decided) return step.decided === "adopted" ? "adopted" : "failed";
     if (step.refused) return "refused";
     if (step.kind === "election") return "election";
-    if (step.machine) return step.kind === "fault" ? step.verb === "heal" || step.verb === "restart" || step.verb === "release" ? "mended" : "fault" : "waiting";
+    if (step.kind === "fault" && step.machine) return REPAIRS.includes(step.verb) ? "mended" : "fault";
+    if (step.machine) return OF_NODES.includes(step.kind) ? "other" : "waiting";
     switch (step.verb) {
       case "consent":
       case "lift":
@@ -117,7 +120,7 @@
     mended: "a fault ends",
     election: "elected Raft leader",
     waiting: "a move is pending or unacknowledged",
-    other: "another move"
+    other: "another move, a read or a snapshot"
   };
   function colourOf(kind) {
     switch (kind) {
@@ -390,10 +393,10 @@
       shape: "M0 -6v11M-4.5 1L0 5.5 4.5 1",
       words: (lines) => `loses ${range(lines.map((line2) => Math.round((line2.drop ?? 0) * 100)))}% of messages`
     },
-    slow: { shape: "M0 -6V0.5H5", words: (lines) => `${range(lines.map((line2) => line2.slow ?? 0))} ms slower` }
+    slow: { shape: "M0 -6V0.5H5", words: (lines) => `${range(lines.flatMap(({ slow = 0, jitter = 0 }) => [slow - jitter, slow]))} ms slower` }
   };
   var KINDS = (
-    /** @type {(keyof Faults)[]} */
+    /** @type {Kind[]} */
     Object.keys(SIGNS)
   );
   var hasFault = (line2) => KINDS.some((kind) => line2[kind]);
@@ -472,6 +475,7 @@
       stored: [],
       logs: [],
       held: [],
+      paused: [],
       entries: [],
       applied: [],
       messages: null,
@@ -524,6 +528,7 @@
       this.committed = /* @__PURE__ */ new Map();
       this.standIns = new Set(film2.stand_ins);
       this.held = film2.capitals.map(() => new Track({ commit: 0, snapshot: 0, noVote: false }));
+      this.paused = film2.capitals.map(() => new Track(false));
       this.entries = /* @__PURE__ */ new Map();
       this.applied = film2.capitals.map(() => new Track(0));
       this.lines = [];
@@ -557,6 +562,7 @@
       this.logs = this.logs.concat(all(film2.logs));
       for (const e of all(film2.entries)) this.entries.set(`${e.index} ${e.term}`, e);
       for (const [t12, c, commit, snapshot, noVote] of all(film2.held)) this.held[c].push(t12, { commit, snapshot, noVote: noVote === 1 });
+      for (const [t12, c, paused] of all(film2.paused)) this.paused[c].push(t12, paused === 1);
       for (const [t12, c, n] of all(film2.applied)) this.applied[c].push(t12, n);
       for (const line2 of all(film2.lines)) {
         this.lines.push(line2);
@@ -611,6 +617,23 @@
       }));
       this.steps = [...small, ...main2].sort((a, b) => a.t - b.t);
       this.stepTimes = this.steps.map((s2) => s2.t);
+    }
+    /**
+     * pausedAt returns the capitals whose nodes are paused at a Raft time. They keep their roles.
+     * @param {number} t
+     * @returns {number[]}
+     */
+    pausedAt(t12) {
+      return this.paused.flatMap((track, c) => track.at(t12) ? [c] : []);
+    }
+    /**
+     * stateAt returns the role of a node in words, and says if the node is paused.
+     * @param {number} c
+     * @param {number} t
+     * @returns {string}
+     */
+    stateAt(c, t12) {
+      return this.roleAt(c, t12) + (this.paused[c].at(t12) ? ", paused" : "");
     }
     /** roleAt returns the role of a machine in words. Only a run with commit indexes also says when a
         Raft term began, and so whether a machine only asks for pre-votes. */
@@ -1205,7 +1228,8 @@
       const disc = s("circle.disc", { cx: x, cy: y, r: c.votes ? r : r * 0.7 });
       const star = s("path.star", { d: starPath(x, y, r * 0.72) });
       const cross = s("path.cross", { d: `M${x - r * 0.5} ${y - r * 0.5}L${x + r * 0.5} ${y + r * 0.5}M${x + r * 0.5} ${y - r * 0.5}L${x - r * 0.5} ${y + r * 0.5}` });
-      return { g: s("g.node", {}, ring, disc, star, cross, label), label };
+      const bars = s("path.bars", { d: `M${x - r * 0.28} ${y - r * 0.45}v${r * 0.9}m${r * 0.56} 0v${-r * 0.9}` });
+      return { g: s("g.node", {}, ring, disc, star, cross, bars, label), label };
     }
     /** @returns {{width: number, height: number}} the room that the page gives the picture now */
     measure() {
@@ -1280,13 +1304,15 @@
       const roles = run.role.map((track) => track.at(t12));
       const lines = run.linesAt(t12);
       const voteless = run.voteless(t12);
-      const state = JSON.stringify([reach?.t, leader, roles, lines, voteless]);
+      const paused = run.pausedAt?.(t12) ?? [];
+      const state = JSON.stringify([reach?.t, leader, roles, lines, voteless, paused]);
       if (state === this.state) return;
       this.state = state;
       run.capitals.forEach((_, c) => {
         const classes = ["node"];
         const [role] = roles[c];
         if (role === DOWN) classes.push("down");
+        if (paused.includes(c)) classes.push("paused");
         if (role === EXPELLED) classes.push("expelled");
         if (role === CANDIDATE || role === ASKS_ONLY) classes.push("candidate");
         if (role === LEADER) classes.push(c === leader ? "leader" : "deposed");
@@ -1295,9 +1321,9 @@
         if (reach && !reach.majority.includes(c) && !follows) classes.push(reach.record.includes(c) ? "relayed" : "apart");
         this.nodes[c].g.setAttribute("class", classes.join(" "));
       });
-      put(this.lines, this.drawWorkingLines(lines, roles, leader), this.drawFaults(lines));
+      put(this.lines, this.drawWorkingLines(lines, roles, leader, paused), this.drawFaults(lines));
       put(this.legend, legendOf(lines));
-      setText(this.words, this.sentence(leader, roles, reach, lines, voteless));
+      setText(this.words, this.sentence(leader, roles, reach, lines, voteless, paused));
     }
     /** showMessages draws the messages of a step (see Arrow in package raftsteps). They share one label. */
     showMessages(arrows = []) {
@@ -1338,13 +1364,13 @@
     }
     /** drawWorkingLines draws the lines without faults. In a large conference, it draws only the
         lines of the leader. */
-    drawWorkingLines(lines, roles, leader) {
+    drawWorkingLines(lines, roles, leader, paused) {
       const n = this.run.capitals.length;
       const bad = new Set(lines.filter((l) => l.cut || l.held || l.drop >= 1).flatMap((l) => [l.from * 1e3 + l.to, l.to * 1e3 + l.from]));
       const all = [];
       for (let a = 0; a < n; a++) {
         for (let b = a + 1; b < n; b++) {
-          if ([a, b].some((c) => isAbsent(roles[c][0])) || bad.has(a * 1e3 + b)) continue;
+          if ([a, b].some((c) => isAbsent(roles[c][0]) || paused.includes(c)) || bad.has(a * 1e3 + b)) continue;
           const leads = a === leader || b === leader;
           if (n > FEW && !leads) continue;
           const [p, q2] = [this.places[a], this.places[b]];
@@ -1391,15 +1417,19 @@
       const room = (share) => Math.min(ENOUGH, ...links.map(([a, b]) => distanceToLine(along(p, q2, share), a, b)));
       return [0.5, 0.42, 0.38, 0.33, 0.28].reduce((best, share) => room(share) > room(best) ? share : best);
     }
-    sentence(leader, roles, reach, lines, voteless) {
+    sentence(leader, roles, reach, lines, voteless, paused) {
       const { run } = this;
       const parts = [];
       if (leader >= 0) {
-        const cut2 = reach && !reach.majority.includes(leader) ? ", but cannot reach a quorum" : "";
+        const cut2 = reach && !reach.majority.includes(leader) && !paused.includes(leader) ? ", but cannot reach a quorum" : "";
         parts.push(`${run.name(leader)}'s node is the Raft leader (Raft term ${roles[leader][1]})${cut2}.`);
       } else parts.push("There is no Raft leader.");
       const down = roles.flatMap(([role], c) => role === DOWN ? [run.name(c)] : []);
       if (down.length) parts.push(`${and(down)} ${down.length === 1 ? "is" : "are"} ${run.live ? "not responding" : "down"}.`);
+      for (const c of paused) {
+        const keeps = roles[c][0] === LEADER && c !== leader ? `, and still has the role of leader in Raft term ${roles[c][1]}` : "";
+        parts.push(`${run.name(c)}'s node is paused${keeps}.`);
+      }
       const expelled = roles.flatMap(([role], c) => role === EXPELLED ? [run.name(c)] : []);
       if (expelled.length) parts.push(`${and(expelled)} ${expelled.length === 1 ? "is" : "are"} expelled.`);
       const starting = roles.flatMap(([role], c) => role === STARTING ? [run.name(c)] : []);
@@ -1409,7 +1439,7 @@
       }
       if (reach) {
         const voters = run.capitals.filter((_, c) => run.votes(c, reach.t)).length;
-        const apart = run.capitals.flatMap((c, i) => !reach.record.includes(i) && !isAbsent(roles[i][0]) ? [c.name] : []);
+        const apart = run.capitals.flatMap((c, i) => !reach.record.includes(i) && !isAbsent(roles[i][0]) && !paused.includes(i) ? [c.name] : []);
         const relayed = run.capitals.flatMap((c, i) => run.votes(i, reach.t) && reach.record.includes(i) && !reach.majority.includes(i) ? [c.name] : []);
         if (reach.blocked) parts.push(reach.blocked);
         else if (reach.near_limit) parts.push("The quorum depends on links that are near Raft's time limit.");
@@ -1433,7 +1463,7 @@
     }
   };
   function same(a, b) {
-    return !!a.cut === !!b.cut && !!a.held === !!b.held && (a.drop ?? 0) === (b.drop ?? 0) && (a.slow ?? 0) === (b.slow ?? 0) && !!a.entries === !!b.entries;
+    return !!a.cut === !!b.cut && !!a.held === !!b.held && (a.drop ?? 0) === (b.drop ?? 0) && (a.slow ?? 0) === (b.slow ?? 0) && a.jitter === b.jitter && !!a.entries === !!b.entries;
   }
   function along(a, b, share) {
     return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
@@ -1507,7 +1537,7 @@
         log: logs[c],
         name: run.name(c),
         role: run.role[c].at(t12)[0],
-        does: run.roleAt(c, t12),
+        does: run.stateAt(c, t12),
         term: run.role[c].at(t12)[1],
         ...run.held[c].at(t12),
         commit: run.commitAt(c, t12)
@@ -2292,7 +2322,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   var MARK = 8;
   var TRACK = 18;
   var GRIP = 6;
-  var TROUBLES = { crash: "down", wipe: "wiped", partition: "apart", isolate: "apart" };
+  var TROUBLES = { crash: "down", pause: "paused", wipe: "wiped", partition: "apart", isolate: "apart" };
   var isUnfolded = (run, chosen, plan) => plan === chosen || run.plans.size <= 2;
   function marksOf(run, plan) {
     const hasNoBar = (mark2) => !run.plans.has(mark2.plan);
@@ -5090,7 +5120,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     explainLane(c, { t: t12, s: s2 }) {
       if (this.run.still) return `${this.run.name(c)}, ${when(s2, this.run)}`;
       const [role, term] = this.run.role[c].at(t12);
-      const words = this.run.roleAt(c, t12);
+      const words = this.run.stateAt(c, t12);
       const can = this.run.reach.at(t12);
       let text = `${this.run.name(c)}, ${when(s2, this.run)}: ${words}`;
       if (role !== DOWN) text += `, Raft term ${term}, ${count(this.run.applied[c].at(t12), "move")} applied`;
@@ -6594,17 +6624,18 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   function keysOfNodes() {
     return [
       [line("leads"), "The node is the Raft leader"],
-      [mark("of-node"), "The node times out, or is made the leader"],
+      [mark("of-node"), "The node times out, is made the leader, is read, or takes or installs a snapshot"],
       [line("waits"), "A move is waiting to be committed"],
       [area("copy"), "The node is behind: its copy of the plan is out of date"],
       [area("trouble.down"), "The node is down"],
       [area("trouble.wiped"), "The node is down, and has lost its disk"],
+      [area("trouble.paused"), "The node is paused, and keeps its role"],
       [area("trouble.apart"), "The node is separated by a network partition"],
       [area("trouble.link.of-cut"), "A link is cut"],
       [area("trouble.link"), "A link is slow, lossy or held"],
       [area("trouble.stalled"), "The node has no quorum or no leader"],
       [area("unobserved"), "The live page was not observing the nodes"],
-      ["★ ✕", "In the network diagram: the leader, and a node that is down"]
+      ["★ ✕ ‖", "In the network diagram: the leader, a node that is down, and a paused node"]
     ];
   }
   function keysOfLogs() {
@@ -7479,7 +7510,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   // cmd/internal/web/page/web/commands.js
   var KEPT = 100;
   var MOST_WAITING = 3;
-  var REPAIRS = ["heal", "restart"];
+  var REPAIRS2 = ["heal", "restart"];
   var TOO_MANY = `${MOST_WAITING} commands are still running. Wait for one to end, or heal or restart a node.`;
   var LOST2 = "The result is unknown, because the connection ended. To see the recorded moves, run:";
   function commandLine(line2) {
@@ -7520,7 +7551,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      */
     async run(key, command) {
       const { verb } = command;
-      if (this.running.size >= MOST_WAITING && !REPAIRS.includes(verb)) {
+      if (this.running.size >= MOST_WAITING && !REPAIRS2.includes(verb)) {
         this.add({ verb, line: "", output: TOO_MANY, isOver: true });
         return false;
       }
