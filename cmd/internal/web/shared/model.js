@@ -37,7 +37,8 @@ function inScenarioTime(film, start) {
 /** political returns a film, or a part of one, without anything about machines. */
 export function political(film, start) {
   return inScenarioTime({
-    ...film, political: true, clock: [], roles: [], lines: [], reach: [], stored: [], logs: [], held: [], paused: [], entries: [], applied: [], messages: null, details: null,
+    ...film, political: true, clock: [], roles: [], lines: [], reach: [], stored: [], logs: [], held: [], paused: [], entries: [], applied: [],
+    messages: null, details: null,
     steps: film.steps?.filter((s) => !s.machine).map((s) => ({ ...s, text: s.plain ?? s.text })),
     plans: film.plans?.map((p) => ({ ...p, lines: p.lines.map((l) => ({ ...l, machine: false })) })),
     ending: film.ending && { ...film.ending, findings: film.ending.findings.filter((f) => !f.machine), checks: [], warnings: [] },
