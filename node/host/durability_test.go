@@ -220,8 +220,8 @@ func TestDataFormats(t *testing.T) {
 		t.Fatal(err)
 	}
 	for content, want := range map[string]string{
-		`{"format": 9, "conference": "truce", "capital": "kyiv"}`:     "another version of Parley wrote the data directory: its format is 9, and this version reads formats 1, 2 and 4 to 8",
-		`{"format": 3, "conference": "truce", "capital": "kyiv"}`:     "its format is 3, and this version reads formats 1, 2 and 4 to 8. Nothing was changed; use the version that wrote the directory",
+		`{"format": 10, "conference": "truce", "capital": "kyiv"}`:    "another version of Parley wrote the data directory: its format is 10, and this version reads formats 1, 2 and 4 to 9",
+		`{"format": 3, "conference": "truce", "capital": "kyiv"}`:     "its format is 3, and this version reads formats 1, 2 and 4 to 9. Nothing was changed; use the version that wrote the directory",
 		`{"conference": "truce", "capital": "kyiv"}`:                  `"format" is missing or invalid in`,
 		`{"format": 4, "conference": "truce", "capital": "moscow"}`:   "it belongs to moscow in cluster truce, not to kyiv in cluster truce",
 		`{"format": 4, "conference": "another", "capital": "kyiv"}`:   "it belongs to kyiv in cluster another",

@@ -298,7 +298,7 @@ func TestALaterFormatStopsTheFSM(t *testing.T) {
 	b := snapshotOf(t, testFSM(t, 2))
 	for name, change := range map[string][2]string{
 		"a later snapshot": {"snapshot 2", format.SnapshotName(format.NewestSnapshot + 1)[len("parley "):]},
-		"a later entry":    {"submission 1", fmt.Sprint("submission ", format.Newest+1)},
+		"a later entry":    {"submission 1", fmt.Sprint("submission ", format.Vetoes)}, // as long as the old name, and no known move has it
 	} {
 		changed := bytes.Replace(b[:len(b)-sha256.Size], []byte(change[0]), []byte(change[1]), 1)
 		sum, f := sha256.Sum256(changed), NewFSM(Options{})

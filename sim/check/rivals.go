@@ -46,7 +46,16 @@ func (w *world) winnerOver(p *plan, counts counting) *plan {
 }
 
 // adopt adopts a plan, and ends its open rivals. A rival that fails at this deadline anyway keeps that outcome.
+// If a rival loses to a stronger plan, that plan is adopted first.
 func (w *world) adopt(p *plan, counts counting) {
+	for _, q := range w.plans {
+		if q.Outcome != terms.Open || !areRivals(p, q) {
+			continue
+		}
+		if winner := w.winnerOver(q, counts); winner != nil && winner != p {
+			w.adopt(winner, counts)
+		}
+	}
 	w.decide(p, terms.Adopted, w.vote(p, counts))
 	for _, q := range w.plans {
 		if q.Outcome != terms.Open || !areRivals(p, q) {

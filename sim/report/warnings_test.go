@@ -191,7 +191,7 @@ func TestStepsThatDoLessThanTheySay(t *testing.T) {
 		isolated + "at: 2d, heal: north":                                    "",
 		"at: 1d, isolate: leader; at: 2d, heal: leader":                     "\n7: .*does not end.*:6.*",
 
-		"at: 1d, extend: truce, for: 3d, by: isle":                     "\n6: .*refused.*call: truce.*",
+		"at: 1d, extend: truce, for: 3d, by: isle":                     "",
 		adopted + "when: truce, after: 2d, crash: south, until: day 3": "\n7: .*end time has already passed.*",
 	} {
 		_, got := toldOf(t, reporttest.ScriptedFile("rule: unanimous, window: 5d", steps, "format: 2\n"))

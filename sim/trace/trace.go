@@ -5,7 +5,7 @@
 //
 // A document is lines of JSON. The first line is the header:
 //
-//	{"parley":"trace","version":2,"scenario":"truce","file":"truce.yaml","seed":1,"on":"virtual","text":"scenario: ..."}
+//	{"parley":"trace","version":3,"scenario":"truce","file":"truce.yaml","seed":1,"on":"virtual","text":"scenario: ..."}
 //
 // Lines of messages have no key "parley". In all other lines the key names the kind of line: "seen"
 // (a [sim.Event]), "entry" (a [terms.Entry] of the record), "report" (the [sim.Report], without

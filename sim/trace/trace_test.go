@@ -11,7 +11,9 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/network"
 	"github.com/parley-sim/parley/sim/trace"
@@ -165,8 +167,8 @@ func TestDamagedTrace(t *testing.T) {
 		"without the last line": {join(lines[:len(lines)-1]), "its last line is missing"},
 		"without a line":        {join(append(append([]string{}, lines[:5]...), lines[6:]...)), "it had"},
 		"edited":                {strings.Replace(whole, `"from":"london"`, `"from":"moscow"`, 1), "checksum is different"},
-		"newer version":         {strings.Replace(whole, `"version":2`, `"version":7`, 1), "has version 7, but this version of Parley reads only up to version 2"},
-		"version 0":             {strings.Replace(whole, `"version":2`, `"version":0`, 1), "invalid trace version"},
+		"newer version":         {strings.Replace(whole, `"version":3`, `"version":7`, 1), "has version 7, but this version of Parley reads only up to version 3"},
+		"version 0":             {strings.Replace(whole, `"version":3`, `"version":0`, 1), "invalid trace version"},
 		"only messages":         {lines[2], "it starts with a message between nodes"},
 		"a scenario":            {"scenario: x\n", "a trace starts with"},
 		"one word":              {"hello", "a trace starts with"},
@@ -249,4 +251,21 @@ func FuzzRead(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestATraceKeepsItsRulesVersion(t *testing.T) {
+	const text = "format: 2\ncapitals: [a, b]\nscript: [{propose: truce, by: a}]\n"
+	for origin, want := range map[model.Origin]terms.Edition{model.StoredBy21: 6, model.Stored: 8} {
+		s, err := scenarios.ParseFrom(origin, "s.yaml", []byte(text))
+		if err != nil {
+			t.Fatal(err)
+		}
+		runs, err := trace.Read("s.trace", bytes.NewReader(encode(t, &trace.Run{File: "s.yaml", Text: []byte(text), Scenario: s, Failed: "stopped"})))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := runs[0].Scenario.Charter.Rules(); got != want {
+			t.Errorf("rules version %d, want %d", got, want)
+		}
+	}
 }

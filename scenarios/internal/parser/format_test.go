@@ -18,10 +18,10 @@ func withValues(a, b, south string) string {
 
 func TestTheFormatChoosesOnlyDefaults(t *testing.T) {
 	for _, x := range []struct{ top, stage, want string }{
-		{"", "", "6 true true fails-at-deadline"},
+		{"", "", "8 true true fails-at-deadline"},
 		{"format: 1", "", "3 false false at-close"},
-		{testutil.Format2, "", "6 true true fails-at-deadline"},
-		{testutil.Format2 + "answers_wait: false\nhorizon: 30d", ", decides: at-close", "6 false false at-close"},
+		{testutil.Format2, "", "8 true true fails-at-deadline"},
+		{testutil.Format2 + "answers_wait: false\nhorizon: 30d", ", decides: at-close", "8 false false at-close"},
 		{"format: 1\nanswers_wait: true\nhorizon: auto", ", decides: fails-at-deadline", "4 true true fails-at-deadline"},
 		{"format: 3\nnew_key: 1", "", "upgrade Parley"},
 		{"format: yaml", "", "use \"format: 2\""},

@@ -12,6 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 )
 
@@ -178,7 +179,7 @@ func TestDamagedResults(t *testing.T) {
 	}{
 		"another header":             {func(l [][]byte) [][]byte { l[0] = []byte("{\"a\": 1}\n"); return l }, "not a sweep results file"},
 		"an empty file":              {func([][]byte) [][]byte { return nil }, "not a sweep results file"},
-		"format version 7":           {replace(0, `"parley_sweep":3`, `"parley_sweep":7`), "use a newer version"},
+		"format version 7":           {replace(0, `"parley_sweep":4`, `"parley_sweep":7`), "use a newer version"},
 		"0 runs in the header":       {replace(0, `"runs":30`, `"runs":0`), "a sweep must have 2 to"},
 		"another seed in the header": {replace(0, `"seed":1`, `"seed":2`), "run 1 is missing or damaged"},
 		"a changed outcome":          {replace(4, `"outcome":"`, `"outcome":"x`), "run 4 is missing or damaged"},
@@ -311,5 +312,25 @@ func TestResumeNamesAnotherVersionAsTheCause(t *testing.T) {
 	_, err = w.Resume("r.jsonl", bytes.NewReader(file), sweep.Shard{}, sum.Add)
 	if err == nil || !strings.Contains(err.Error(), "Resume with the version that created it") {
 		t.Errorf("got %v, want the advice to take the earlier program", err)
+	}
+}
+
+func TestResultsOf21KeepTheirRules(t *testing.T) {
+	const text = `format: 2\ncapitals: [a, b]\nscript: [{propose: truce, by: a}]\n`
+	shard := func(format, n int) file {
+		header := fmt.Sprintf(`{"parley_sweep":%d,"scenario":"s","text":"%s","runs":2,"shard":"%d/2","keeps_words":true}`, format, text, n)
+		return file{fmt.Sprint(n, ".jsonl"), []byte(header + "\n")}
+	}
+	for format, want := range map[int]terms.Edition{3: 6, 4: 8} {
+		r, err := sweep.NewReader("1.jsonl", bytes.NewReader(shard(format, 1).text))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := r.Sweep.Base.Charter.Rules(); got != want {
+			t.Errorf("format %d is read under rules version %d, want %d", format, got, want)
+		}
+	}
+	if _, _, err := merge("all.jsonl", shard(3, 1), shard(4, 2)); err == nil || !strings.Contains(err.Error(), "the version of parley") {
+		t.Errorf("merging both formats returns %v", err)
 	}
 }

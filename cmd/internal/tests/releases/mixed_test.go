@@ -2,11 +2,15 @@ package releases
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
 	"strings"
 	"testing"
+
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/terms"
 )
 
 // testRolling upgrades a cluster of a release node by node: once in order, and then in random orders.
@@ -47,6 +51,24 @@ func testOneByOne(t *testing.T, release, present version) {
 	c.checkAll()
 	c.restartAll(release)
 	c.checkAll()
+}
+
+// testRivalWaits checks that a proposal with a rival is held back while a node of 0.21.0 could not read it.
+func testRivalWaits(t *testing.T, release, present version) {
+	c := newCluster(t, release)
+	c.replace(present, "kyiv", "london")
+	c.mustRecord("kyiv")
+	rival := terms.Move{Verb: terms.VerbPropose, Plan: "rival", Draft: &terms.Draft{Procedure: "plan", RivalOf: []string{"other"}}}
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	if _, err := c.at("kyiv").Submit(ctx, rival); !errors.Is(err, node.ErrMustUpgrade) {
+		t.Fatalf("with an old node, the proposal of a rival returns %v", err)
+	}
+	c.replace(present, "moscow")
+	c.support(rival, "kyiv")
+	c.checkAll()
+	c.stop("london", os.Interrupt)
+	c.mustRefuse("node --config talks/london/config.json", "its format is 9")
 }
 
 // testStopped begins a rolling upgrade from a release that is refused, and then follows the advice of status.

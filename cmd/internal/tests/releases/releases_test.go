@@ -37,6 +37,7 @@ func TestReleases(t *testing.T) {
 		all = []string{latest}
 	}
 	t.Run("rolling from the latest", func(t *testing.T) { testRolling(t, release(t, latest), present, seeds) })
+	t.Run("a rival waits for 0.21.0", func(t *testing.T) { testRivalWaits(t, release(t, "b15d426c"), present) })
 	t.Run("stopped from 0.16.0", func(t *testing.T) { testStopped(t, release(t, "271806c2"), present) })
 	t.Run("documented Go", func(t *testing.T) { testDocumentedGo(t, release(t, latest), present) })
 	t.Run("long record", func(t *testing.T) { testLongRecord(t, release(t, "b88ef008"), present) })
