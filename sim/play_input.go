@@ -3,6 +3,7 @@ package sim
 import (
 	"errors"
 	"fmt"
+	"runtime"
 	"slices"
 
 	"github.com/parley-sim/parley/node/support/terse"
@@ -64,31 +65,56 @@ func capitalsIn(f *model.Fault) []string {
 
 // Unsupported returns an error if a back end cannot play or check a part of a scenario. [Play] returns it before the run starts.
 func Unsupported(s *model.Scenario, on Backend) error {
-	refuse := func(pos model.Position, what, why string) error {
-		return &UnsupportedError{On: on, Line: s.LineInFile(pos.Line), What: what, Why: why}
-	}
-	if on == Cluster && s.Machines.NoPreVote {
-		return refuse(model.Position{}, `"pre_vote: false"`, "a real node always uses pre-vote")
-	}
-	for i := range s.Script {
-		switch step, f := &s.Script[i], s.Script[i].Fault; {
-		case f == nil:
-		case on == Wall && f.Kind == model.FaultPause:
-			return refuse(step.Pos, `"pause"`, "Raft's timers cannot be stopped in real time")
-		case on == Cluster && f.Kind == model.FaultSnapshot:
-			return refuse(step.Pos, `"snapshot"`, "a real node compacts its log only by itself")
-		case on == Cluster && f.Jitter > 0:
-			return refuse(step.Pos, `a range under "by"`, "a real node delays all messages on a link alike")
-		case on == Cluster && f.LosesEntries:
-			return refuse(step.Pos, `a cut with "only: entries"`, "a real node cuts a link for all messages")
-		}
-	}
-	for _, e := range (&model.Expectation{All: s.Expect}).Leaves() {
-		if on == Cluster && e.Raft != nil && e.Raft.Installed != nil {
-			return refuse(e.Pos, `"snapshots_installed"`, "a real node does not count them")
-		}
+	if all := UnsupportedParts(s, on); len(all) > 0 {
+		return all[0]
 	}
 	return nil
+}
+
+// UnsupportedParts lists all that a back end cannot play or check in a scenario.
+func UnsupportedParts(s *model.Scenario, on Backend) (all []*UnsupportedError) {
+	refuse := func(isUsed bool, pos model.Position, what, why string) {
+		if isUsed {
+			all = append(all, &UnsupportedError{On: on, Line: s.LineInFile(pos.Line), What: what, Why: why})
+		}
+	}
+	for i := range s.Script {
+		if f := s.Script[i].Fault; f != nil {
+			what, why := UnsupportedFault(f, on)
+			refuse(what != "", s.Script[i].Pos, what, why)
+		}
+	}
+	if on != Cluster {
+		return all
+	}
+	const isFixed = "a real node has fixed settings for snapshots"
+	m, noLine := &s.Machines, model.Position{}
+	refuse(m.NoPreVote, noLine, `"pre_vote: false"`, "a real node always uses pre-vote")
+	refuse(m.SnapshotThreshold > 0, noLine, `"snapshot_threshold"`, isFixed)
+	refuse(m.SnapshotInterval > 0 && m.SnapshotThreshold == 0, noLine, `"snapshot_interval"`, isFixed) // a threshold implies one
+	refuse(m.TrailingLogs != nil, noLine, `"trailing_logs"`, isFixed)
+	for _, e := range (&model.Expectation{All: s.Expect}).Leaves() {
+		refuse(e.Raft != nil && e.Raft.Installed != nil, e.Pos, `"snapshots_installed"`, "a real node does not count them")
+	}
+	return all
+}
+
+// UnsupportedFault names the part of a fault that a back end cannot play, and says why. Both are "" if it can play all.
+func UnsupportedFault(f *model.Fault, on Backend) (what, why string) {
+	switch {
+	case on == Wall && f.Kind == model.FaultPause:
+		return `"pause"`, "Raft's timers cannot be stopped in real time"
+	case on != Cluster:
+	case f.Kind == model.FaultPause && runtime.GOOS == "windows":
+		return `"pause"`, "Windows has no signal that pauses a process"
+	case f.Kind == model.FaultSnapshot:
+		return `"snapshot"`, "a real node compacts its log only by itself"
+	case f.Jitter > 0:
+		return `a range under "by"`, "a real node delays all messages on a link alike"
+	case f.LosesEntries:
+		return `a cut with "only: entries"`, "a real node cuts a link for all messages"
+	}
+	return "", ""
 }
 
 // UnsupportedError says what a back end cannot do. The simulated nodes of [Virtual] can do everything.
@@ -99,6 +125,11 @@ type UnsupportedError struct {
 }
 
 func (e *UnsupportedError) Error() string {
+	return e.For("--on "+string(e.On)) + "; run without --on " + string(e.On)
+}
+
+// For words the error for a back end that the user knows by another name, and gives no advice.
+func (e *UnsupportedError) For(backEnd string) string {
 	where := terse.Only(e.Line > 0, fmt.Sprintf("line %d: ", e.Line))
-	return fmt.Sprintf("%s--on %s does not support %s: %s; run without --on %[2]s", where, e.On, e.What, e.Why)
+	return fmt.Sprintf("%s%s does not support %s: %s", where, backEnd, e.What, e.Why)
 }

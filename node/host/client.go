@@ -30,6 +30,7 @@ type Client struct {
 	capitals sync.Map           // the ids of the capitals, by the address of their interface; both are strings
 	others   map[string]string  // see UseKeysOf: the folders with the keys of other capitals, by their ids
 	folders  map[string]*Config // see StayIn: the settings, by the capitals' ids
+	local    map[string]*Config // all settings that the client was given, by the capitals' ids; they say which nodes are paused
 }
 
 // dialTime is the time limit for each of two steps: the connection to a capital, and the TLS
@@ -43,6 +44,7 @@ func (c *Config) Client() (*Client, error) {
 		return nil, err
 	}
 	client := &Client{Peers: []Peer{{Capital: c.Capital, Raft: c.Raft.Address(), API: c.API.Address()}}, identity: id}
+	client.local = map[string]*Config{c.Capital: c}
 	for _, p := range c.Peers {
 		if p.Capital != c.Capital {
 			client.Peers = append(client.Peers, p)
@@ -81,10 +83,17 @@ func FirstWithKeys(configs []*Config) *Config {
 func (c *Client) UseKeysOf(configs []*Config) {
 	c.others = map[string]string{}
 	for _, config := range configs {
+		c.local[config.Capital] = config
 		if config.Capital != c.identity.Capital() {
 			c.others[config.Capital] = config.IdentityFolder()
 		}
 	}
+}
+
+// IsPaused reports whether a capital's node is known to be paused. That needs its folder: see [Client.UseKeysOf].
+func (c *Client) IsPaused(capital string) bool {
+	config := c.local[capital]
+	return config != nil && config.Paused()
 }
 
 // dial opens a TLS connection to the capital at an address.
@@ -92,6 +101,9 @@ func (c *Client) dial(ctx context.Context, network, address string) (net.Conn, e
 	capital, known := c.capitals.Load(address)
 	if !known {
 		return nil, fmt.Errorf("%s is not the address of a known node", address)
+	}
+	if c.IsPaused(capital.(string)) {
+		return nil, &net.OpError{Op: "dial", Net: network, Err: errPaused}
 	}
 	dialer := net.Dialer{Timeout: dialTime}
 	conn, err := dialer.DialContext(ctx, network, address)

@@ -44,7 +44,7 @@ func (e *ElsewhereError) Error() string {
 func (c *Client) StayIn(configs ...*Config) {
 	c.folders = map[string]*Config{}
 	for _, config := range configs {
-		c.folders[config.Capital] = config
+		c.folders[config.Capital], c.local[config.Capital] = config, config
 	}
 }
 

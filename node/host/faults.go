@@ -44,12 +44,17 @@ func removeIfThere(path string) error {
 	return nil
 }
 
-// EndFaults heals the lines that ChangeLines has changed, and forgets the crashes. It reports whether a
-// line had a fault.
+// EndFaults resumes the paused capitals, heals the lines that ChangeLines has changed, and forgets the crashes.
+// It reports whether a line had a fault.
 func (c *Conference) EndFaults(ctx context.Context) (healed bool, err error) {
 	for _, config := range c.Configs {
 		if !config.Chaos {
 			continue
+		}
+		if exists(config.path(pausedFile)) {
+			if err := config.Resume(ctx); err != nil {
+				return healed, err
+			}
 		}
 		l, err := config.readLineFaults()
 		if ids := l.receivers(); len(ids) > 0 {
@@ -70,6 +75,12 @@ func (c *Config) Crashed() bool { return exists(c.path(crashedFile)) }
 // closed. This process must then stop and start each capital as [Config.Crashed] says.
 func (c *Conference) LockInMemory() (io.Closer, error) {
 	return lock(filepath.Join(c.Folder, memoryLockFile))
+}
+
+// runsInMemory reports whether a capital has no process of its own. One that was admitted later always has.
+func (c *Conference) runsInMemory(config *Config) bool {
+	isFounder := c.Charter == nil || c.Charter.Capital(config.Capital) != nil
+	return isFounder && c.inMemory()
 }
 
 func (c *Conference) inMemory() bool {
@@ -106,10 +117,14 @@ func kill(pid int) error {
 	return nil
 }
 
-// Restart starts a capital on this machine that is down, and returns when it is ready.
+// Restart starts a capital on this machine that is down or paused, and returns when it is ready.
 func (c *Conference) Restart(ctx context.Context, config *Config, s StartOptions) error {
-	isFounder := c.Charter == nil || c.Charter.Capital(config.Capital) != nil
-	if isFounder && c.inMemory() { // a capital that was admitted later always has a process of its own
+	if config.Paused() {
+		if err := c.Crash(ctx, config); err != nil {
+			return err
+		}
+	}
+	if c.runsInMemory(config) {
 		if err := removeIfThere(config.path(crashedFile)); err != nil {
 			return err
 		}

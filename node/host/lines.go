@@ -110,6 +110,9 @@ func (c *Config) ChangeLines(ctx context.Context, f api.Fault) error {
 	if err := c.writeLineFaults(l); err != nil {
 		return err
 	}
+	if c.Paused() {
+		return c.deferLines(f.To)
+	}
 	err = c.sendFault(ctx, f)
 	var problem *api.Problem
 	var op *net.OpError

@@ -23,7 +23,10 @@ func lockHolder(string) (int, error) { return 0, nil }
 
 func awaitLock(string) error { return nil }
 
-func resume(int) {} // never called here, because lockHolder finds no process
+// suspend and resume are never called here, because lockHolder finds no process.
+func suspend(int) error { return nil }
+
+func resume(int) error { return nil }
 
 func notifyAllEnd(parent context.Context) (context.Context, context.CancelFunc) {
 	return context.WithCancel(parent)

@@ -87,8 +87,9 @@ func awaitLock(path string) error {
 	}
 }
 
-// resume continues a paused process, because a paused process cannot end by itself.
-func resume(pid int) { _ = syscall.Kill(pid, syscall.SIGCONT) } // the process may have ended
+func suspend(pid int) error { return syscall.Kill(pid, syscall.SIGSTOP) }
+
+func resume(pid int) error { return syscall.Kill(pid, syscall.SIGCONT) }
 
 // endDespiteNohup has the meaning of AllEnd, but also reaches a process that ignores AllEnd.
 const endDespiteNohup = syscall.SIGUSR2
@@ -99,6 +100,7 @@ func requestEnd(p *os.Process) error {
 		return err
 	}
 	_ = p.Signal(endDespiteNohup) // the process may have ended
+	_ = p.Signal(syscall.SIGCONT) // a paused process cannot end by itself
 	return nil
 }
 

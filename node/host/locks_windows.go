@@ -89,8 +89,10 @@ func awaitLock(path string) error {
 	return lockByte(f, validByte, 0)
 }
 
-// resume does nothing: Windows has no signal that pauses a process.
-func resume(int) {}
+// suspend fails, and resume does nothing: Windows has no signal that pauses a process.
+func suspend(int) error { return errors.ErrUnsupported }
+
+func resume(int) error { return nil }
 
 // endEvent returns the name of the event that asks a process to end. It stands for a signal.
 func endEvent(pid int) *uint16 {

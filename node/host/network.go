@@ -63,6 +63,7 @@ type Network struct {
 	Members  []string // ids of the members, and of expelled capitals whose nodes still vote in Raft
 	Running  []string // those of Members that have answered, in the order of the machines
 	Down     []string // those of Members that have not answered
+	Paused   []string // those of Down that are paused
 	Voters   []string // ids of the capitals that vote in Raft; none if no capital knows them
 	Expelled []string // ids of the expelled capitals, whether they run or not
 	TooOld   []string // those of Running whose release is so old that this one refuses to connect to it
@@ -129,6 +130,9 @@ func networkOf(m *members) *Network {
 		} else {
 			n.Down = append(n.Down, x.ID)
 		}
+		if x.State == Paused {
+			n.Paused = append(n.Paused, x.ID)
+		}
 	}
 	return n
 }
@@ -176,6 +180,9 @@ func (n *Network) roundTrips() map[[2]string]time.Duration {
 }
 
 func (n *Network) runs(id string) bool { return slices.Contains(n.Running, id) }
+
+// IsPaused reports whether a capital is in Paused.
+func (n *Network) IsPaused(id string) bool { return slices.Contains(n.Paused, id) }
 
 // isLeader reports whether the machine leads. An expelled one does until it has handed that over.
 func (x *Machine) isLeader() bool { return x.State == leader || x.State == Expelled && x.leads }

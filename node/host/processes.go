@@ -166,7 +166,7 @@ func (c *Conference) startIdle(ctx context.Context, idle []*Config, s StartOptio
 // RunningPID returns the id of the process that runs the capital, or 0 if there is none. If the
 // process does not answer, it may be ending: then RunningPID waits up to lockTime for its end.
 func (c *Config) RunningPID(ctx context.Context) (pid int, err error) {
-	if pid, err = c.PID(); err != nil || pid == 0 { // this needs no keys, which may be damaged
+	if pid, err = c.PID(); err != nil || pid == 0 || c.Paused() { // this needs no keys, which may be damaged
 		return pid, err
 	}
 	client, err := c.Client()

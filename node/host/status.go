@@ -35,10 +35,11 @@ const (
 	noLimit time.Duration = math.MaxInt64
 )
 
-// The states of a capital. If none of the first seven applies, the state is that of the capital's
+// The states of a capital. If none of the first eight applies, the state is that of the capital's
 // Raft node, in lower case.
 const (
 	Down     = "down"     // the capital does not answer
+	Paused   = "paused"   // the capital does not answer, because Config.Pause has stopped its process
 	Unknown  = "unknown"  // the address of the capital's interface is not known, or wrong; or it refuses the client
 	Waiting  = "waiting"  // the capital cannot vote in Raft yet, for example because it waits for the record
 	Expelled = "expelled" // the capital runs, but is no longer a member
@@ -52,7 +53,7 @@ const (
 )
 
 // Answered reports whether the capital has answered.
-func (x *Machine) Answered() bool { return x.State != Down && x.State != Unknown }
+func (x *Machine) Answered() bool { return x.State != Down && x.State != Paused && x.State != Unknown }
 
 // ConferenceStatus is the status of a conference. The command parley status --json prints the
 // fields that have a JSON key, and also the plans.
@@ -96,12 +97,12 @@ type Machine struct {
 	API          string     `json:"api"`               // base URL of its interface
 	Raft         string     `json:"raft"`              // host:port for the other capitals
 	Data         string     `json:"data"`              // its data folder
-	State        string     `json:"state"`             // leader, follower, candidate, shutdown, waiting, expelled, forked, unsaved, outdated, down or unknown
+	State        string     `json:"state"`             // leader, follower, candidate, shutdown, waiting, expelled, forked, unsaved, outdated, down, paused or unknown
 	AppliedIndex uint64     `json:"applied_index"`     // log index of the last entry that it has applied
 	Sequence     uint64     `json:"sequence"`          // number of moves in its record
 	StateHash    string     `json:"state_hash"`        // hash of the state to which its record leads
 	History      string     `json:"history,omitempty"` // id of its record's history; a restore of the conference begins a new one
-	Why          string     `json:"why,omitempty"`     // the reason, if it is down, unknown, waiting, forked, unsaved or outdated, or if it knows that it is expelled
+	Why          string     `json:"why,omitempty"`     // the reason, if it is down, paused, unknown, waiting, forked, unsaved or outdated, or if it knows that it is expelled
 	Version      string     `json:"version,omitempty"` // the version of Parley that it runs; "" if it has not answered
 
 	Votes       bool   `json:"votes"`        // its node counts for Raft's quorum
@@ -365,6 +366,10 @@ func (c *Client) machinesWithin(ctx context.Context, peers []Peer, first, later 
 // askMachine asks one capital for its status.
 func (c *Client) askMachine(ctx context.Context, p Peer) Machine {
 	x := Machine{ID: p.Capital, API: "https://" + p.API, Raft: p.Raft, State: Down, address: p.API}
+	if c.IsPaused(p.Capital) {
+		x.State, x.Why = Paused, errPaused.Error()
+		return x
+	}
 	a, err := c.Interfaces(p).Status(ctx)
 	if err != nil {
 		if x.Why = err.Error(); ctx.Err() != nil {
@@ -415,7 +420,7 @@ func (st *ConferenceStatus) findLeader() {
 	for i := range st.Capitals {
 		x := &st.Capitals[i]
 		switch {
-		case x.ID == st.Leader && x.State == Down: // followers still name a leader that has just failed
+		case x.ID == st.Leader && (x.State == Down || x.State == Paused): // followers still name a leader that has just failed
 			st.Leader = ""
 		case x.ID == st.Leader && (x.State == follower || x.State == candidate): // it was elected after it had answered
 			x.State = leader

@@ -29,7 +29,7 @@ func (c *Conference) Stop(ctx context.Context, notices io.Writer) (stopped []str
 func (c *Conference) stop(ctx context.Context, name string, notices io.Writer) (foundStarter bool, stopped []string, err error) {
 	for _, config := range c.nodes() {
 		if pid, err := config.PID(); err == nil && pid != 0 {
-			resume(pid)
+			_ = resume(pid) // it may have ended
 		}
 	}
 	if foundStarter, err = stopHolder(ctx, name, c.lockPath(), notices); err != nil {

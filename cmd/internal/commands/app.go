@@ -16,7 +16,6 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cli/worker"
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
-	"github.com/parley-sim/parley/cmd/internal/commands/faultcmd"
 	"github.com/parley-sim/parley/cmd/internal/commands/scenariocmd"
 	"github.com/parley-sim/parley/sim"
 )
@@ -45,9 +44,6 @@ func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.
 		return e.Report(e.Print("%s", text))
 	}
 	arranged, err := cmdline.OrderArgs(app, args[1:])
-	if err != nil {
-		err = faultcmd.WithPauseAdvice(app, args[1:], err)
-	}
 	if err == nil && runtime.GOOS == "windows" {
 		arranged = cmdline.ExpandPatterns(arranged)
 	}

@@ -18,7 +18,7 @@ var CommandHabits = []struct{ Words, hint string }{
 	{"kill fail", `use {crash CAPITAL} to kill one node, or {down} to stop them all`},
 	{"stop shutdown quit halt", `use {down} to stop all nodes, or {crash CAPITAL} to kill one`},
 	{"start launch boot serve", `use {up} to start a cluster, or {restart} to start a node that is down`},
-	{"revive recover reboot resume", `use {restart} to start a node that is down`},
+	{"revive recover reboot", `use {restart} to start a node that is down`},
 	{"disconnect block netsplit split", `to break links, use {isolate}, {cut} or {partition}`},
 	{"reconnect connect unblock uncut mend repair fix", `use {heal} to repair links, ` +
 		`or {restart} to start a node that is down`},
@@ -39,13 +39,10 @@ var CommandHabits = []struct{ Words, hint string }{
 	{"exercise exercises tutorial", `did you mean "lesson"?`},
 	{"move moves", `run "parley help moves" to list the moves`},
 	{"fault faults chaos", `run "parley help faults" to list the faults`},
-	{PauseWords, `on Unix, pause a node with "kill -STOP PID", and resume it with "kill -CONT PID".` + "\n" +
-		`{status} shows each node's process id (PID). In a script, use "hold".`},
+	{"freeze suspend", `use {pause CAPITAL} to freeze a node`},
+	{"unpause unfreeze wake thaw continue", `use {resume} to continue a paused node`},
 	{"hold release wipe", `this fault is available only in scenarios; for cluster faults, run "parley help faults"`},
 }
-
-// PauseWords are the words with which people try to pause a node.
-const PauseWords = "pause freeze"
 
 // flagHabits has, for flags that people know from other programs, the flags that can be meant. The
 // first that the command has is offered.
@@ -81,14 +78,11 @@ func commandHint(app *cli.App, written string, args []string) string {
 	return `; run "parley help" to list the commands`
 }
 
-const holdHint = `use "isolate CAPITAL" to disconnect a node; in a script, "hold" delays its messages`
-
 // promptHabits is like [CommandHabits], for the prompt of parley play.
 var promptHabits = map[string]string{
 	"kill":   `use "crash CAPITAL" to kill a node`,
 	"fail":   `use "crash CAPITAL" to kill a node`,
-	"pause":  holdHint,
-	"freeze": holdHint,
+	"freeze": `use "pause CAPITAL" to freeze a node`,
 	"leader": `use "status" to see which node is leader`,
 	"vote":   `to vote, use "consent", "object", "abstain" or "veto"`,
 }

@@ -108,7 +108,7 @@ func checkSides(kind model.FaultKind, sides [][]string) error {
 		return errors.New(`expected the two ends of a link (to cut all of a node's links, use "isolate")`)
 	case kind.Traits().Detail != "" && (names == 0 || names > 2):
 		return errors.New("expected the two ends of a link, or one capital for all its links")
-	case names == 0 && (kind == model.FaultCrash || kind == model.FaultIsolate):
+	case names == 0 && (kind.Traits().StopsNode || kind == model.FaultIsolate):
 		return errors.New(`expected a capital or "leader"`)
 	}
 	return nil

@@ -90,7 +90,7 @@ func (t *target) checkCluster(ctx context.Context) {
 		return
 	}
 	n := t.Network(ctx)
-	if len(n.Running) == 0 {
+	if len(n.Running)+len(n.Paused) == 0 {
 		t.trouble = "The cluster is stopped. To start it, run " + t.Command("up", "--detach") + "."
 		return
 	}
@@ -100,8 +100,20 @@ func (t *target) checkCluster(ctx context.Context) {
 		consistency = node.Local // enough to find the other reasons
 	}
 	t.checkElections(n)
+	t.checkPauses()
 	if err := t.readRecord(ctx, consistency); err != nil && t.trouble == "" {
 		t.trouble = fmt.Sprintf("Cannot read the record: %v. To see why, run %s.", err, t.Command("status"))
+	}
+}
+
+func (t *target) checkPauses() {
+	if !t.source.HasStep(model.FaultPause) {
+		return
+	}
+	for _, config := range t.conference.Configs {
+		if err := t.conference.CanPause(config); err != nil {
+			t.refuse("The file pauses a node: %v.", err)
+		}
 	}
 }
 

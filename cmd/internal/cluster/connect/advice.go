@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -16,6 +17,7 @@ import (
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/support/child"
+	"github.com/parley-sim/parley/node/support/terse"
 )
 
 // DownAdvice says what to do about capitals that do not answer. Pass their ids if they are known.
@@ -67,7 +69,9 @@ func (s *Session) DownText(n *host.Network) string {
 	case len(n.Running) == 0: // then nobody has said who the members are
 		return Paragraph(s.DownAdviceOnce(n.Down...))
 	case len(n.Down) > 0:
-		return Paragraph("Down: "+console.And(n.Down), s.DownAdviceOnce(n.Down...)) + s.RestoreText(n)
+		down := console.Those(n.Down, func(id string) bool { return !n.IsPaused(id) })
+		names := terse.Only(len(down) > 0, "Down: "+console.And(down)) // the advice names those that are paused
+		return Paragraph(names, s.DownAdviceOnce(n.Down...)) + s.RestoreText(n)
 	}
 	return s.RestoreText(n)
 }
@@ -148,7 +152,23 @@ func NoCluster(folder string) error {
 }
 
 // nextStep words the diagnosis of nodes that are not responding.
-func (s *Session) nextStep(down []string) string {
+func (s *Session) nextStep(silent []string) string {
+	paused := console.Those(silent, s.IsPaused)
+	if len(paused) == 0 {
+		return s.stepToStart(silent)
+	}
+	how := "run " + advice.CommandOn("resume", "", s.FaultFlags()...)
+	if s.IsPlayed() {
+		how = `type "resume" at the "parley play" prompt`
+	}
+	step := nodesAre(paused) + " paused. To resume, " + how
+	if down := console.Those(silent, func(id string) bool { return !slices.Contains(paused, id) }); len(down) > 0 {
+		return Sentences(s.stepToStart(down), step)
+	}
+	return step
+}
+
+func (s *Session) stepToStart(down []string) string {
 	if s.IsPlayed() {
 		return `To start the nodes that are down, type "restart" at the "parley play" prompt`
 	}
@@ -172,14 +192,21 @@ func (s *Session) nextStep(down []string) string {
 	return step
 }
 
-func (s *Session) frozenAdvice(ids []string) string {
-	who := "Node " + ids[0] + " is"
+func nodesAre(ids []string) string {
 	if len(ids) > 1 {
-		who = "Nodes " + console.And(ids) + " are"
+		return "Nodes " + console.And(ids) + " are"
+	}
+	return "Node " + ids[0] + " is"
+}
+
+func (s *Session) frozenAdvice(ids []string) string {
+	first := ""
+	if s.Config.Chaos && s.wholeFolder() != "" && !s.hasRemoteNodes() && runtime.GOOS != "windows" {
+		first = "Try " + advice.CommandOn("resume", "", s.FaultFlags()...) + ". "
 	}
 	kills := console.NamesOf(ids, func(id string) string { return advice.Quoted(console.KillCommand(PIDOf(s.Configs, id))) })
-	return fmt.Sprintf("%s running but not responding. If this persists, run %s, then %s",
-		who, strings.Join(kills, " and "), s.startCommand("restart"))
+	return fmt.Sprintf("%s running but not responding. %sIf this persists, run %s, then %s",
+		nodesAre(ids), first, strings.Join(kills, " and "), s.startCommand("restart"))
 }
 
 // startCommand quotes the command "up" or "restart" for this cluster, or the command that works in its place.

@@ -279,6 +279,9 @@ func (s *Session) NoMajority(st *host.ConferenceStatus) string {
 
 // CheckReachable returns an error if the capital's own interface accepts no connections.
 func (s *Session) CheckReachable(ctx context.Context) error {
+	if s.IsPaused(s.Config.Capital) { // the system would accept the connection
+		return &net.OpError{Op: "dial", Net: "tcp", Err: errors.New("the node is paused")}
+	}
 	dialer := net.Dialer{Timeout: 3 * time.Second}
 	conn, err := dialer.DialContext(ctx, "tcp", s.Peers[0].API)
 	if err != nil {

@@ -73,7 +73,8 @@ func addNote(e *console.Env, config *host.Config, n *notes.Note) {
 
 // NoteFault ends the note of a fault with the network that it has left.
 func NoteFault(e *console.Env, s *Session, n *notes.Note, f *model.Fault, after *host.Network) {
-	if f = withoutIdleCrashes(*f, n.Down); f == nil {
+	isIdlePause := f.Kind == model.FaultPause && len(f.Capitals) == 0
+	if f = withoutIdleCrashes(*f, n.Down); f == nil || isIdlePause {
 		return
 	}
 	n.Fault, n.Down = f, after.Down

@@ -15,8 +15,8 @@ import (
 
 // What a page can run. No flag here names a file, an address or another cluster.
 var (
-	pageRepairs  = []string{"restart", "heal"}
-	pageCommands = append([]string{"propose", "amend", "consent", "object", "veto", "call", "crash", "isolate", "skip"},
+	pageRepairs  = []string{"restart", "resume", "heal"}
+	pageCommands = append([]string{"propose", "amend", "consent", "object", "veto", "call", "crash", "pause", "isolate", "skip"},
 		pageRepairs...)
 	pageFlags = []string{"set", "drop", "citing", "replaces", "version", "as"}
 )

@@ -2,6 +2,7 @@ package notes
 
 import (
 	"cmp"
+	"maps"
 	"math"
 	"slices"
 
@@ -138,22 +139,28 @@ func endsOfHistories(record []terms.Entry) map[string]uint64 {
 	return ends
 }
 
-// withoutIdleRepairs leaves out the repairs that end no fault, as most of those that parley up notes. Each
-// restart names the nodes that had crashed.
+// withoutIdleRepairs leaves out the repairs that end no fault, as most of those that parley up notes. The repair
+// of nodes becomes the steps that bring the same nodes back in a script, where only "resume" ends a pause.
 func withoutIdleRepairs(all []Note) (kept []Note) {
-	var crashed []string
+	stopped := map[model.FaultKind][]string{} // by the repair that they need
 	hasBadLinks := false
 	for _, n := range all {
 		switch f := n.Fault; {
 		case f == nil:
 		case f.Kind.Traits().StopsNode:
-			crashed = append(without(crashed, f.Capitals), f.Capitals...)
-		case f.Kind.RepairsNodes():
-			back := without(crashed, n.Down)
-			if len(back) == 0 {
-				continue
+			for repair, ids := range stopped {
+				stopped[repair] = without(ids, f.Capitals)
 			}
-			n.Fault, crashed = &model.Fault{Kind: f.Kind, Capitals: back}, without(crashed, back)
+			repair := f.Kind.Traits().Repair
+			stopped[repair] = append(stopped[repair], f.Capitals...)
+		case f.Kind.RepairsNodes():
+			for _, repair := range slices.Sorted(maps.Keys(stopped)) {
+				if back := without(stopped[repair], n.Down); len(back) > 0 {
+					n.Fault, stopped[repair] = &model.Fault{Kind: repair, Capitals: back}, without(stopped[repair], back)
+					kept = append(kept, n)
+				}
+			}
+			continue
 		case !f.Kind.Traits().OnLinks:
 		case !f.Kind.Repairs():
 			hasBadLinks = true

@@ -31,7 +31,7 @@ func (w *cluster) Attach(c *host.Conference, before *terms.State, start host.Sta
 	return a
 }
 
-// attached does what the commands skip, crash, restart and cut do, so the other commands can repair its faults.
+// attached does what the commands skip, crash, restart, pause and cut do, so the other commands can repair its faults.
 // It leaves the cluster as the script has left it.
 type attached struct {
 	*cluster
@@ -170,6 +170,12 @@ func (w *attached) checkNode(c *capital) error {
 	}
 	if err != nil || c.process == nil {
 		return err
+	}
+	switch isPaused, shouldBe := c.config.Paused(), c.process.paused != nil; {
+	case isPaused != shouldBe:
+		return fmt.Errorf("somebody else paused, resumed or stopped %s's node during the run", c.id)
+	case isPaused:
+		return nil
 	}
 	ctx, cancel := context.WithTimeout(w.run.Context, answerTimeout)
 	defer cancel()

@@ -8,6 +8,7 @@
 //   - If a capital crashes, those of its messages that a fault still holds back are lost.
 //   - A capital that restarts gets the faults of its lines some milliseconds after its Raft has
 //     started. Until then, its answers to others arrive even if a line is cut.
+//   - A paused process loses no messages. It reads them when it resumes, and only then gets new faults of its lines.
 //   - The runner cannot see the messages between machines. It does not count them or wait for them.
 //   - The checks can read the log of a machine only after the machine has ended, from its disk.
 package processes
@@ -216,7 +217,7 @@ func (w *cluster) start(c *capital) (*process, error) {
 		return nil, err
 	}
 	if err = p.awaitReady(); err == nil {
-		err = p.injectAll()
+		err = p.injectAll(nil)
 	}
 	if err != nil {
 		p.Crash()

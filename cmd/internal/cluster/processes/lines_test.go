@@ -10,12 +10,12 @@ import (
 
 func TestEveryLinkFaultHasARequest(t *testing.T) {
 	for name, faults := range every.LinkFault(t) {
-		if faults.LosesEntries { // SetLine refuses it
+		if faults.LosesEntries { // sim.Unsupported refuses it
 			continue
 		}
 		list := requests(network.Faults{}, faults)
 		if len(list) == 0 {
-			t.Errorf("%s: a cluster ignores it: send it in requests, or refuse it in SetLine", name)
+			t.Errorf("%s: a cluster ignores it: send it in requests, or refuse it in sim.UnsupportedFault", name)
 		}
 		for _, request := range list {
 			request.To = []string{"kyiv"}

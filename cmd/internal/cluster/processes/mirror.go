@@ -108,6 +108,9 @@ func (p *process) Status() sim.MachineStatus {
 
 // RaftState reads the node's role, its Raft term and its whole log.
 func (p *process) RaftState() raftlogs.State {
+	if p.paused != nil {
+		return p.paused.raft
+	}
 	ctx, cancel := context.WithTimeout(p.cluster.run.Context, answerTimeout)
 	defer cancel()
 	s, err := p.client.Status(ctx)
@@ -120,6 +123,11 @@ func (p *process) RaftState() raftlogs.State {
 		log.Entries = append(page.Entries, log.Entries...)
 	}
 	return raftlogs.State{Log: log, Read: err == nil, Role: strings.ToLower(s.State), RaftTerm: s.RaftTerm}
+}
+
+func (p *process) Read(ctx context.Context, c node.Consistency) (moves uint64, err error) {
+	state, err := p.client.State(ctx, c)
+	return state.Sequence, err
 }
 
 // compare lets the checks compare two hashes: the capital's own hash of its state, which is in the
@@ -169,6 +177,7 @@ func (p *process) send(ctx context.Context, m terms.Move, timeout time.Duration)
 	w := p.cluster
 	ctx, cancel := context.WithTimeout(context.WithValue(ctx, waitKey{}, timeout), timeout+extraTime)
 	defer cancel()
+	defer context.AfterFunc(p.awake.Load(), cancel)()
 	m.Capital = "" // the move is this process's own, so the client need not spend the timeout on checking that
 	answer, err := p.client.Submit(ctx, m)
 	receipt := node.Receipt{Outcome: answer.Outcome, MayBeRecorded: answer.MayBeRecorded, Number: answer.Number,

@@ -13,7 +13,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/support/child"
@@ -28,6 +27,9 @@ type process struct {
 	capital *capital
 	mirror  mirror     // a copy of the capital's state
 	before  api.Status // the capital's status at the last call of Status
+
+	paused *standstill // nil unless the process is paused
+	awake  atomic.Pointer[wakingTime]
 
 	client *api.Client  // sends requests to the capital's interface
 	http   *http.Client // the HTTP client that the field client uses
@@ -48,6 +50,7 @@ const (
 // connect prepares the requests to a capital's process.
 func (w *cluster) connect(c *capital) (*process, error) {
 	p := &process{cluster: w, capital: c, mirror: mirror{state: terms.New(terms.Options{})}, stopFollowing: func() {}}
+	p.awake.Store(newWakingTime())
 	client, err := c.config.Client()
 	if err != nil {
 		return nil, err
@@ -158,11 +161,3 @@ func (t waitTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	}
 	return t.Transport.RoundTrip(r)
 }
-
-func (p *process) Read(context.Context, node.Consistency) (uint64, error) {
-	return 0, errors.ErrUnsupported
-}
-
-func (p *process) Pause() error { return errors.ErrUnsupported }
-
-func (p *process) Resume() error { return errors.ErrUnsupported }

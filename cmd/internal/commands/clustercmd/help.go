@@ -86,6 +86,7 @@ Examples:
 
 STATE is leader, follower, candidate or one of these:
   down      not responding
+  paused    frozen by "parley pause"
   cut-off   running, but network faults keep it from reaching a quorum
   unknown   its API address is not known yet, or it rejects your certificate
   waiting   has not received the record yet, or may have forgotten a write

@@ -37,7 +37,7 @@ func statusRows(s *connect.Session, capitals []host.Machine) [][]string {
 
 // hangingPID returns the id of a node's process if it runs here but does not answer, and 0 otherwise.
 func hangingPID(s *connect.Session, x *host.Machine) int {
-	if !x.Hangs {
+	if !x.Hangs && x.State != host.Paused {
 		return 0
 	}
 	return connect.PIDOf(s.Configs, x.ID)

@@ -16,6 +16,7 @@ import (
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim"
 )
 
 // faultKinds has an item for each fault of a script that is also a command.
@@ -27,6 +28,8 @@ var faultKinds = []struct {
 }{
 	{model.FaultCrash, "kill nodes, keeping their data", "CAPITAL [CAPITAL...]", "leader"},
 	{model.FaultRestart, "restart crashed nodes (default: all)", "[CAPITAL... | everything]", "kyiv"},
+	{model.FaultPause, "freeze nodes, keeping their memory and role", "CAPITAL [CAPITAL...]", "leader"},
+	{model.FaultResume, "resume paused nodes (default: all)", "[CAPITAL... | everything]", "kyiv"},
 	{model.FaultIsolate, "disconnect nodes from all others", "CAPITAL [CAPITAL...]", "kyiv"},
 	{model.FaultCut, "cut the link between two nodes in both directions", "CAPITAL CAPITAL", "kyiv moscow"},
 	{model.FaultPartition, "split the network into two or more sides", "SIDE SIDE [SIDE...]", "kyiv,paris london,moscow,ankara"},
@@ -86,6 +89,9 @@ func readFault(c *cli.Context, charter *terms.Charter, warn func(string)) (*mode
 	if err != nil {
 		return nil, console.Usagef("%v", err)
 	}
+	if what, why := sim.UnsupportedFault(f, sim.Cluster); what != "" {
+		return nil, console.Usagef("%s: a cluster does not support %s: %s", c.Command.Name, what, why)
+	}
 	return f, nil
 }
 
@@ -121,9 +127,12 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 	}
 	note := connect.BeginNote(ctx, s.Client, connect.ClockOf(s.Config))
 	var done string
-	if kind.Traits().OnLinks {
+	switch {
+	case kind.Traits().OnLinks:
 		done, err = changeLines(ctx, c, s, conference, f)
-	} else {
+	case kind == model.FaultPause, kind == model.FaultResume:
+		done, err = pauseOrResume(ctx, s, conference, f)
+	default:
 		done, err = crashOrRestart(ctx, e, c, s, conference, f)
 	}
 	if errors.As(err, &partlyDone{}) && len(f.Capitals) > 0 {
@@ -143,6 +152,9 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 	result := map[string]any{"fault": kind, "leader_before": f.Leader, "leader": n.Leader, "quorum": n.HasQuorum(),
 		"can_record": console.Those(n.Running, n.CanRecord), "cut_off": console.Those(n.Running, n.CutOff),
 		"down": append([]string{}, n.Down...)}
+	if len(n.Paused) > 0 {
+		result["paused"] = n.Paused
+	}
 	if n.BlockedElection != nil {
 		result["blocked_election"] = n.BlockedElection
 	}

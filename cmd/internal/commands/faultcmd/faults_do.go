@@ -40,7 +40,12 @@ func folderOf(conference *host.Conference, id string) (*host.Config, error) {
 	return config, nil
 }
 
-// partlyDone is the error of a restart that had to skip nodes. Its fault then names only those that have started.
+func missingDirectories(s *connect.Session, conference *host.Conference, ids ...string) error {
+	whose := console.NamesOf(ids, func(id string) string { return id + "'s" })
+	return console.Usagef("%s is missing %s data directory.\n%s", conference.Folder, console.And(whose), s.MissingAdvice(ids...))
+}
+
+// partlyDone is the error of a command that had to skip nodes. Its fault then names only those that it has changed.
 type partlyDone struct{ error }
 
 func (p partlyDone) Unwrap() error { return p.error }
@@ -73,9 +78,7 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 		}
 	}
 	if len(missing) > 0 {
-		whose := console.NamesOf(missing, func(id string) string { return id + "'s" })
-		skipped = append(skipped, console.Usagef("%s is missing %s data directory.\n%s",
-			conference.Folder, console.And(whose), s.MissingAdvice(missing...)))
+		skipped = append(skipped, missingDirectories(s, conference, missing...))
 	}
 	canDoPart := f.Kind == model.FaultRestart && len(configs) > 0
 	if len(skipped) > 0 && !canDoPart {
@@ -84,10 +87,11 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 	var changed, unchanged, frozen []string
 	for _, config := range configs {
 		isDown := !slices.ContainsFunc(st.Capitals, func(x host.Machine) bool { return x.ID == config.Capital && x.Answered() })
-		isFrozen := isDown && connect.PIDOf(configs, config.Capital) != 0
+		hasProcess := connect.PIDOf(configs, config.Capital) != 0
+		isFrozen := isDown && hasProcess && !config.Paused()
 		var err error
 		switch {
-		case f.Kind == model.FaultCrash && (!isDown || isFrozen):
+		case f.Kind == model.FaultCrash && (!isDown || hasProcess):
 			err = conference.Crash(ctx, config)
 		case f.Kind == model.FaultRestart && isDown:
 			options := launch.StartOptions(e, true, launch.LastLogLevel(config))

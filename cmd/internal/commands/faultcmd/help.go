@@ -8,6 +8,9 @@ var purposes = map[model.FaultKind]string{
 	model.FaultRestart: "Restarts the given nodes, or all nodes that are down. An expelled capital's\n" +
 		"node is restarted only if you specify it. A lost node directory is rebuilt if\n" +
 		"you put its key back at DIR/CAPITAL/signing.key.\n",
+	model.FaultPause: "Freezes the given nodes' processes. A paused node answers nobody, but keeps\n" +
+		"its memory and its Raft role. This does not work on Windows.\n",
+	model.FaultResume:  "Continues the given nodes, or all nodes that are paused.\n",
 	model.FaultIsolate: "Cuts all links to and from the given nodes, which keep running.\n",
 	model.FaultCut:     "Cuts the link between two nodes in both directions.\n",
 	model.FaultPartition: "Splits the network into sides that cannot reach each other. Each SIDE is a\n" +
@@ -23,7 +26,8 @@ var purposes = map[model.FaultKind]string{
 const FaultsHelp = `As in a scenario script, CAPITAL can also be a group, or "leader" for the
 current leader. The command waits for any election to finish, then shows
 which nodes still have a quorum. Network faults survive node restarts, and
-last until you run "parley heal" or "parley up".
+last until you run "parley heal" or "parley up". A pause lasts until you
+resume, crash or restart the node, or run "parley up" or "parley down".
 
 Faults work on clusters created by "parley up". For other clusters, set
 "chaos": true in each node's config.json.

@@ -85,6 +85,9 @@ func newPlayer(e *console.Env, c *cli.Context, app func() *cli.App) (*player, er
 	if err != nil {
 		return nil, err
 	}
+	if parts := sim.UnsupportedParts(s.Scenario, sim.Cluster); parts != nil {
+		return nil, console.Usagef("play: %s: %s; use \"parley run\"", s.File, parts[0].For(`"parley play"`))
+	}
 	own := cmp.Or(s.Original, s)
 	script, err := play.NewScript(own.Scenario, own.Text, console.SeedOf(c, s.Scenario), c.String("keep"), c.StringSlice("with")...)
 	if err != nil {

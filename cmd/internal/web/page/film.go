@@ -252,6 +252,7 @@ type filmReach struct {
 	Blocked string `json:"blocked,omitempty"` // only on a live page: see Live.SetBlockedElection
 
 	Impaired  []int       `json:"impaired,omitempty"`   // only on a live page: who has a slow or lossy link
+	Paused    []int       `json:"paused,omitempty"`     // only on a live page: whose node does not answer because it is paused
 	NearLimit bool        `json:"near_limit,omitempty"` // only on a live page: moves may fail because of slow links
 	SetAside  []filmAside `json:"set_aside,omitempty"`  // only on a live page: see Live.SetDropped
 }

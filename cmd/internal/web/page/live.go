@@ -294,6 +294,7 @@ func (l *Live) itemOf(c int, before, m *Machine, t time.Duration) *sim.Item {
 func (l *Live) reach(t time.Duration) filmReach {
 	r := filmReach{T: millis(t), Majority: []int{}, Record: []int{}, DiskError: l.diskErrors(), Voters: l.members.voters}
 	r.Impaired, r.NearLimit, r.SetAside = l.lines.impaired, l.lines.isNearLimit, l.aside
+	r.Paused = l.lines.paused
 	if l.blocked != "" {
 		r.Blocked, r.CutOff = l.blocked, l.lines.cutOff
 		return r

@@ -43,6 +43,8 @@ var otherUses = []struct{ line, statuses string }{
 	{"backup -o FILE --at MOVER", "333332"},
 	{"crash leader", "--3332"},
 	{"restart", "3---22"},
+	{"pause leader", "--3332"},
+	{"resume", "-00002"},
 	{"isolate isle", "300002"},
 	{"cut north isle", "300002"},
 	{"partition north,south isle", "300002"},

@@ -3,7 +3,6 @@
 package cluster
 
 import (
-	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -40,9 +39,6 @@ func TestACutOffCapitalIsToldSo(t *testing.T) {
 	m.Eventually(0, "status --json", `"cut_off": true`)
 	m.Want(3, "chair south", "cannot reach north and isle")
 
-	pid, _ := all[2].config.PID() // sendSignal checks the error
-	m.Want(2, "pause isle", fmt.Sprintf(`"kill -STOP %d"`, pid), `use "hold"`)
-	m.Want(2, "freeze", `"kill -STOP PID"`)
 	sendSignal(t, all[2].config, syscall.SIGSTOP)
 	m.Eventually(3, "isolate south", "only partly applied", "isle has not confirmed")
 	m.Want(0, "crash everyone", "No nodes are running")

@@ -31,3 +31,13 @@ func TestThePanelHealsLinksAndShowsDroppedMoves(t *testing.T) {
 	other.Must(os.RemoveAll(aside))
 	p.Await(`!document.querySelector(".standing").textContent.includes("set aside")`)
 }
+
+func TestThePanelPausesAndResumes(t *testing.T) {
+	skipIfShort(t)
+	p := openPanel(t, "--data", filepath.Join(t.TempDir(), "talks"), "north", "south", "isle")
+	p.run("North", "Pause")
+	p.awaitText(".bar .trouble", "Paused: North.")
+	p.Await(`!document.querySelector("[name=Crash]").disabled && document.querySelector("[name=Pause]").disabled`)
+	p.run("Resume")
+	p.Await(`document.querySelector(".bar .trouble").hidden && document.querySelector("[name=Resume]").disabled`)
+}

@@ -15,7 +15,7 @@ import { update } from "./update.js";
 
 const KEPT = 100; // commands
 const MOST_WAITING = 3; // a browser opens six connections to a server, and the stream and the repairs need some
-const REPAIRS = ["heal", "restart"];
+const REPAIRS = ["heal", "restart", "resume"];
 const TOO_MANY = `${MOST_WAITING} commands are still running. Wait for one to end, or heal or restart a node.`;
 const LOST = "The result is unknown, because the connection ended. To see the recorded moves, run:";
 

@@ -19,10 +19,11 @@ export class Trouble {
     const reach = run.reach.at(t);
     const cutOff = new Set(reach?.cut_off);
     // Before the page has first heard of the machines, all seem down.
-    const down = run.capitals.filter((_, c) => reach && run.role[c].at(t)[0] === DOWN);
+    const down = run.capitals.filter((_, c) => reach && run.role[c].at(t)[0] === DOWN && !reach.paused?.includes(c));
+    const paused = run.capitals.filter((_, c) => reach?.paused?.includes(c));
     const apart = run.capitals.filter((capital, c) => cutOff.has(c) && !down.includes(capital));
     const names = (/** @type {{name: string}[]} */ list) => list.map((c) => c.name).join(", ");
-    const sentences = [];
+    const sentences = paused.length ? [`Paused: ${names(paused)}.`] : [];
     const separated = apart.filter((capital) => run.linesAt(t).some(({ from }) => run.capitals[from] === capital));
     if (separated.length) sentences.push(`Separated by a network partition: ${names(separated)}.`);
     const impaired = run.capitals.filter((_, c) => reach?.impaired?.includes(c));
@@ -35,7 +36,7 @@ export class Trouble {
     const unwritten = run.capitals.filter((_, c) => reach?.disk_error?.includes(c));
     if (unwritten.length) sentences.push(`Could not write to the disk, which may be full: ${names(unwritten)}.`);
     const voters = run.capitals.filter((_, c) => run.votes(c, t));
-    const tooFew = 2 * voters.filter((c) => !down.includes(c)).length <= voters.length;
+    const tooFew = 2 * voters.filter((c) => !down.includes(c) && !paused.includes(c)).length <= voters.length;
     const leaderless = !tooFew && run.leader(t) < 0 && run.linesAt(t).length > 0;
     if (reach?.blocked) sentences.push("No leader can be elected, so moves cannot be committed.");
     else if (tooFew) sentences.push("Moves cannot be committed without a quorum.");

@@ -205,6 +205,7 @@ export class Panel {
       name: run.name(c),
       role: run.roleAt(c, run.raftEnd),
       isDown: run.role[c].at(Infinity)[0] === DOWN,
+      isPaused: Boolean(run.reach.at(Infinity)?.paused?.includes(c)),
       isIsolated: cutTo > 0 && cutTo === run.members(Infinity).length - 1,
       hasLinkFaults: broken.length > 0 || Boolean(run.reach.at(Infinity)?.impaired?.includes(c)),
     };
@@ -235,16 +236,16 @@ export class Panel {
   }
 
   faultRows() {
-    const { name, role, isDown, isIsolated, hasLinkFaults } = this.node();
+    const { name, role, isDown, isPaused, isIsolated, hasLinkFaults } = this.node();
     /** @type {(label: string, applies: boolean) => HTMLElement} */
     const fault = (label, applies) => {
       const verb = label.toLowerCase();
       return this.button("btn", label, applies, (key) => this.commands.run(key, { verb, subject: this.capital }));
     };
     return [
-      h("h2", {}, `${name}'s node `, h("span.sub", {}, role, isIsolated && " · isolated")),
-      h("p.opts.even", {}, fault("Crash", !isDown), fault("Restart", isDown),
-        fault("Isolate", !isIsolated), fault("Heal", hasLinkFaults)),
+      h("h2", {}, `${name}'s node `, h("span.sub", {}, isPaused ? "paused" : role, isIsolated && " · isolated")),
+      h("p.opts.even", {}, fault("Crash", !isDown || isPaused), fault("Restart", isDown),
+        fault("Pause", !isDown), fault("Resume", isPaused), fault("Isolate", !isIsolated), fault("Heal", hasLinkFaults)),
     ];
   }
 

@@ -7412,10 +7412,11 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     show(run, t12, answers) {
       const reach = run.reach.at(t12);
       const cutOff = new Set(reach?.cut_off);
-      const down = run.capitals.filter((_, c) => reach && run.role[c].at(t12)[0] === DOWN);
+      const down = run.capitals.filter((_, c) => reach && run.role[c].at(t12)[0] === DOWN && !reach.paused?.includes(c));
+      const paused = run.capitals.filter((_, c) => reach?.paused?.includes(c));
       const apart = run.capitals.filter((capital, c) => cutOff.has(c) && !down.includes(capital));
       const names = (list) => list.map((c) => c.name).join(", ");
-      const sentences = [];
+      const sentences = paused.length ? [`Paused: ${names(paused)}.`] : [];
       const separated = apart.filter((capital) => run.linesAt(t12).some(({ from }) => run.capitals[from] === capital));
       if (separated.length) sentences.push(`Separated by a network partition: ${names(separated)}.`);
       const impaired = run.capitals.filter((_, c) => reach?.impaired?.includes(c));
@@ -7428,7 +7429,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const unwritten = run.capitals.filter((_, c) => reach?.disk_error?.includes(c));
       if (unwritten.length) sentences.push(`Could not write to the disk, which may be full: ${names(unwritten)}.`);
       const voters = run.capitals.filter((_, c) => run.votes(c, t12));
-      const tooFew = 2 * voters.filter((c) => !down.includes(c)).length <= voters.length;
+      const tooFew = 2 * voters.filter((c) => !down.includes(c) && !paused.includes(c)).length <= voters.length;
       const leaderless = !tooFew && run.leader(t12) < 0 && run.linesAt(t12).length > 0;
       if (reach?.blocked) sentences.push("No leader can be elected, so moves cannot be committed.");
       else if (tooFew) sentences.push("Moves cannot be committed without a quorum.");
@@ -7510,7 +7511,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   // cmd/internal/web/page/web/commands.js
   var KEPT = 100;
   var MOST_WAITING = 3;
-  var REPAIRS2 = ["heal", "restart"];
+  var REPAIRS2 = ["heal", "restart", "resume"];
   var TOO_MANY = `${MOST_WAITING} commands are still running. Wait for one to end, or heal or restart a node.`;
   var LOST2 = "The result is unknown, because the connection ended. To see the recorded moves, run:";
   function commandLine(line2) {
@@ -8025,6 +8026,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         name: run.name(c),
         role: run.roleAt(c, run.raftEnd),
         isDown: run.role[c].at(Infinity)[0] === DOWN,
+        isPaused: Boolean(run.reach.at(Infinity)?.paused?.includes(c)),
         isIsolated: cutTo > 0 && cutTo === run.members(Infinity).length - 1,
         hasLinkFaults: broken.length > 0 || Boolean(run.reach.at(Infinity)?.impaired?.includes(c))
       };
@@ -8049,18 +8051,20 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       ];
     }
     faultRows() {
-      const { name, role, isDown, isIsolated, hasLinkFaults } = this.node();
+      const { name, role, isDown, isPaused, isIsolated, hasLinkFaults } = this.node();
       const fault = (label, applies) => {
         const verb = label.toLowerCase();
         return this.button("btn", label, applies, (key) => this.commands.run(key, { verb, subject: this.capital }));
       };
       return [
-        h("h2", {}, `${name}'s node `, h("span.sub", {}, role, isIsolated && " · isolated")),
+        h("h2", {}, `${name}'s node `, h("span.sub", {}, isPaused ? "paused" : role, isIsolated && " · isolated")),
         h(
           "p.opts.even",
           {},
-          fault("Crash", !isDown),
+          fault("Crash", !isDown || isPaused),
           fault("Restart", isDown),
+          fault("Pause", !isDown),
+          fault("Resume", isPaused),
           fault("Isolate", !isIsolated),
           fault("Heal", hasLinkFaults)
         )
