@@ -25,6 +25,7 @@ func (d drawnFile) nodeSteps() []string {
 		{"pause: " + a + ", for: 12h, settle: 3s"},
 		{"pause: everything, for: 6h"},
 		{"resume: everything"},
+		{"say: Once, retry: false, settle: false, by: " + b, "read: " + a + ", local: true, settle: false", "pause: " + b + ", for: 6h"},
 		{"read: everything"},
 		{"read: everything, local: true"},
 		{"read: leader"},
@@ -185,5 +186,22 @@ func TestOnlyARunWithLinearizableReadsChecksThem(t *testing.T) {
 		if got := checks[len(checks)-1].Name == check.LinearizableReads; got != want {
 			t.Errorf("%s: the checks are %+v", step, checks)
 		}
+	}
+}
+
+func TestAPauseMeetsAMoveUnderWay(t *testing.T) {
+	const top = "procedure: {rule: majority, window: 10d}\nscript:\n" +
+		"  - {at: day 1, say: Hello, by: [a, c]}\n  - {at: day 1, propose: truce, by: b}\n"
+	for _, x := range [][3]string{ // the capitals, more steps, and the outcome
+		// A move that was given up does not leave with the next one.
+		{"[a, b, c]", `{at: day 2, slow: everything, by: 100ms}; {at: day 2, consent: truce, by: c, settle: false, retry: false};` +
+			`{at: day 2, read: b, local: true, settle: false}; {at: day 2, pause: everything, for: 2d}; {at: day 6, say: Back, by: c}`, "lapsed"},
+		// A paused node commits nothing, although it needs no other.
+		{"{a: {}, b: {voter: false}, c: {voter: false}}", `{at: day 2, consent: truce, by: a, settle: false}; {at: day 2, pause: a, for: 20d}`, "lapsed"},
+		// What a node has sent before its pause still arrives.
+		{"[a, b, c]", `{at: day 2, hold: c}; {at: day 2, consent: truce, by: c}; {at: day 3, pause: c}; {at: day 4, release: everything}`, "adopted"},
+	} {
+		steps := "  - " + strings.ReplaceAll(x[1], ";", "\n  - ")
+		checkExpectations(t, "format: 2\ncapitals: "+x[0]+"\n"+top+steps+"\nexpect: [{plan: truce, outcome: "+x[2]+"}]\n")
 	}
 }
