@@ -55,7 +55,11 @@ func WithVote(own *model.Scenario, src []byte, origin string, vote Vote) (*Chang
 	}
 	v.set(stage, v.stagePath()...)
 	v.removeExpectations()
-	parts := partsOfScript(&own.Charter, v.Scenario)
+	parts := partsOfScript(v.Scenario, func(_ string, text []terms.Setting) (had, have []string) {
+		had, _ = vetoHolders(&own.Charter, text)
+		have, _ = vetoHolders(&v.Charter, text)
+		return had, have
+	})
 	v.writeObjections(parts)
 	changed := &ChangedVote{Changes: changes, Objectors: objectorsOf(parts)}
 	note := changed.note(v.Scenario, own.Added != nil)

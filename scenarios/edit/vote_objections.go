@@ -1,6 +1,7 @@
 package edit
 
 import (
+	"cmp"
 	"errors"
 	"reflect"
 	"slices"
@@ -24,8 +25,42 @@ type stepPart struct {
 	objects bool
 }
 
-// partsOfScript returns the new script of a scenario whose charter has replaced an old one.
-func partsOfScript(old *terms.Charter, s *model.Scenario) (parts []stepPart) {
+// WithObjections returns the scenario with the text src, with objections in place of the vetoes that are lost if some
+// plans get other procedures. It changes nothing else, so the caller must give them those. origin is as for [WithVote].
+// It returns nil if no veto is lost.
+func WithObjections(own *model.Scenario, src []byte, origin string, procedures map[string]string) (*ChangedVote, error) {
+	parts := partsOfScript(own, func(plan string, text []terms.Setting) (had, have []string) {
+		old := own.Plan(plan).Draft.Procedure
+		return holdersUnder(&own.Charter, old, text), holdersUnder(&own.Charter, cmp.Or(procedures[plan], old), text)
+	})
+	if objectorsOf(parts) == nil {
+		return nil, nil
+	}
+	v := &variant{origin: own.Origin, file: own.File}
+	v.read(string(src))
+	if v.writeObjections(parts); v.err != nil {
+		return nil, v.err
+	}
+	v.keepOrigins(own, parts, origin)
+	if own.Added != nil { // it no longer has the expectations of its text
+		v.Expect, v.Horizon = nil, own.Horizon
+	}
+	return &ChangedVote{Scenario: v.Scenario, Text: []byte(v.text), Objectors: objectorsOf(parts)}, nil
+}
+
+// holdersUnder returns the capitals that can veto a text in some stage of a procedure.
+func holdersUnder(c *terms.Charter, procedure string, text []terms.Setting) (holders []string) {
+	p := c.Procedure(procedure)
+	for i := range p.Stages {
+		if ballot, err := c.StageBallot(p, i, text); err == nil {
+			holders = append(holders, ballot.VetoHolders()...)
+		}
+	}
+	return holders
+}
+
+// partsOfScript returns the new script of a scenario. holders says who could veto a text of a plan, and who still can.
+func partsOfScript(s *model.Scenario, holders func(plan string, text []terms.Setting) (had, have []string)) (parts []stepPart) {
 	texts := map[string][]terms.Setting{} // a term that is reserved to a capital gives that capital a veto
 	for _, plan := range s.Plans {
 		texts[plan.ID] = plan.Draft.Terms
@@ -40,8 +75,7 @@ func partsOfScript(old *terms.Charter, s *model.Scenario) (parts []stepPart) {
 			parts = append(parts, stepPart{step: i, by: step.By})
 			continue
 		}
-		had, _ := vetoHolders(old, texts[m.Plan])
-		have, _ := vetoHolders(&s.Charter, texts[m.Plan])
+		had, have := holders(m.Plan, texts[m.Plan])
 		for n, id := range step.By {
 			objects := slices.Contains(had, id) && !slices.Contains(have, id)
 			if n == 0 || parts[len(parts)-1].objects != objects {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/internal/spelling"
@@ -106,7 +107,7 @@ func splitProposal(written *syntax.Node) (step, plan *syntax.Node) {
 	step.Entries = nil
 	isOfPlan := false
 	for _, e := range written.Entries {
-		key := KeyInPlan(spelling.Key(e.Key))
+		key := KeyInPlan(strings.ReplaceAll(spelling.Key(e.Key), "-", "_"))
 		isOfPlan = slices.Contains(syntax.ProposalKeys, key) || isOfPlan && e.Bare // the rest of a title with a comma
 		if !isOfPlan || plan.HasField(key) {
 			step.Entries = append(step.Entries, e)

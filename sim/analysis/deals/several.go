@@ -39,7 +39,7 @@ func reviewSection(ctx context.Context, s *model.Scenario, r *briefing.Review) (
 	if r.Tried != "" {
 		blocks = append(blocks, chart.Para{Text: r.Tried}, chart.Line(r.Example))
 	}
-	say(chart.Faint, "For the full answer on a plan and its rivals, add --plan and the plan's id.")
+	say(chart.Faint, "For the full answer on a plan and its alternatives, add --plan and the plan's id.")
 	return chart.Section{Blocks: blocks}, ctx.Err()
 }
 

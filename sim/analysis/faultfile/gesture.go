@@ -47,6 +47,8 @@ type Gesture struct {
 	NewPlan bool   `json:"newPlan"` // a new proposal gets a copy of Plan, even if no step proposes that
 	Title   string `json:"title"`   // for Turn: names the plan of a proposal, and changes nothing else
 
+	Rivals []string `json:"rivals"` // for Turn: likewise, all the rivals of that plan; nil: they stay
+
 	Typed    string `json:"typed"`    // as the file would write it; "" takes a length away; for Add: in place of At
 	TypedFor string `json:"typedFor"` // for Add: in place of For
 
@@ -93,6 +95,9 @@ func (s Steps) Apply(g Gesture) (*Changed, error) {
 	case Turn:
 		if g.Title != "" {
 			return s.namePlan(g)
+		}
+		if g.Rivals != nil {
+			return s.chooseRivals(g)
 		}
 		return s.turn(g)
 	case TypeAt, TypeFor, TypeAfter:

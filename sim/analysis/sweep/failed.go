@@ -232,7 +232,7 @@ func (w *Sweep) InputsOf(run int) chart.Section {
 	if horizon != w.baseOf(run).Horizon {
 		add("horizon", horizon.String())
 	}
-	if w.votes != nil {
+	if w.changedIn(run) != nil {
 		for _, remark := range w.voteRemarks(w.playDirect(run).LostVetoes) {
 			section.Blocks = append(section.Blocks, chart.Para{Text: remark})
 		}

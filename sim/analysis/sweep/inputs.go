@@ -43,6 +43,7 @@ type input struct {
 
 	value func(x uint64) terms.Value // returns value number x; nil unless readValues has read the input
 	term  string                     // the id of the term that the input sets, or ""
+	plans []string                   // for a procedure: the ids of the plans that get it
 	lasts model.Span                 // for random faults: how long each lasts
 
 	assigned map[int]uint64 // by run: the values that are not left to chance; see Sweep.cover

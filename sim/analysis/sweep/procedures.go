@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report/chart"
@@ -26,24 +27,29 @@ define them under "procedures" instead of "procedure", for example:
 Then give each plan one of them, as in "procedure: majority".`
 
 // procedureInputs returns the inputs for the procedure of the i-th plan, and for its window. A term
-// with the same name keeps its key.
+// with the same name keeps its key. Rivals must share a procedure, so the first of them has the inputs for all.
 func procedureInputs(s *model.Scenario, i int) []*input {
+	group := withRivals(s, i)
+	if group[0] != i {
+		return nil
+	}
 	var names []string
 	for _, p := range s.Charter.Procedures {
 		names = append(names, p.Name)
 	}
 	newInput := func(key, example string) *input {
-		name := s.Plans[i].ID + "." + key
-		return &input{keys: []string{name, key}, replaces: []string{name}, example: example}
+		names := terse.Each(group, func(k int) string { return s.Plans[k].ID + "." + key })
+		return &input{keys: slices.Insert(slices.Clone(names), 1, key), replaces: names, example: example}
 	}
 	procedure, window := newInput(procedureKey, strings.Join(names, ",")), newInput(windowKey, "10d..60d")
+	procedure.plans = terse.Each(group, func(k int) string { return s.Plans[k].ID })
 	procedure.read = func(values string) error {
 		return procedure.readValues(s, &terms.Term{ID: procedureKey, Kind: terms.KindChoice, Options: names}, values,
-			func(v *model.Scenario, x terms.Value) { v.Plans[i].Draft.Procedure = x.Choice })
+			func(v *model.Scenario, x terms.Value) { setProcedure(v, group, x.Choice) })
 	}
 	window.last, window.read = true, func(values string) error {
 		t := &terms.Term{ID: windowKey, Kind: terms.KindDuration, Step: terms.Number(terms.Day)}
-		if err := window.readValues(s, t, values, func(v *model.Scenario, x terms.Value) { setWindow(v, s.Horizon, i, x.Duration) }); err != nil {
+		if err := window.readValues(s, t, values, func(v *model.Scenario, x terms.Value) { setWindow(v, s.Horizon, group, x.Duration) }); err != nil {
 			return err
 		}
 		if window.text(0) == terms.Duration(0).String() {
@@ -54,18 +60,39 @@ func procedureInputs(s *model.Scenario, i int) []*input {
 	return slices.DeleteFunc([]*input{procedure, window}, func(in *input) bool { return s.Charter.Term(in.keys[1]) != nil })
 }
 
-// setWindow gives each stage of the i-th plan a window. Other plans keep theirs. If the stages now
+// withRivals returns the sorted indexes of the i-th plan, its rivals, their rivals, and so on.
+func withRivals(s *model.Scenario, i int) []int {
+	group := []int{i}
+	for n := 0; n < len(group); n++ { // the list can grow
+		for _, id := range s.Rivals(s.Plans[group[n]].ID) {
+			if k := slices.IndexFunc(s.Plans, func(p model.Plan) bool { return p.ID == id }); !slices.Contains(group, k) {
+				group = append(group, k)
+			}
+		}
+	}
+	slices.Sort(group)
+	return group
+}
+
+func setProcedure(s *model.Scenario, plans []int, name string) {
+	for _, i := range plans {
+		s.Plans[i].Draft.Procedure = name
+	}
+}
+
+// setWindow gives a window to each stage of some plans that share a procedure. Other plans keep theirs. If the stages now
 // take longer, the horizon of the file grows by as much, so that the run does not cut them short.
-func setWindow(s *model.Scenario, horizon terms.Duration, i int, window terms.Duration) {
+func setWindow(s *model.Scenario, horizon terms.Duration, plans []int, window terms.Duration) {
+	i := plans[0]
 	draft := &s.Plans[i].Draft
 	all := slices.Clone(s.Charter.Procedures)
 	at := slices.IndexFunc(all, func(p terms.Procedure) bool { return p.Name == draft.Procedure })
-	if slices.ContainsFunc(s.Plans, func(p model.Plan) bool { return p.ID != s.Plans[i].ID && p.Draft.Procedure == draft.Procedure }) {
+	if users := terse.Filter(s.Plans, func(p model.Plan) bool { return p.Draft.Procedure == draft.Procedure }); len(users) > len(plans) {
 		all, at = append(all, all[at]), len(all)
 		for s.Charter.Procedure(all[at].Name) != nil {
 			all[at].Name += fmt.Sprintf("-%d", i+1)
 		}
-		draft.Procedure = all[at].Name
+		setProcedure(s, plans, all[at].Name)
 	}
 	stages, needed := slices.Clone(all[at].Stages), horizon
 	for k := range stages {
@@ -103,7 +130,7 @@ type ByWindow struct {
 func (m *Sum) byProcedure(i int) (all []ByProcedure) {
 	inputs, plan := m.sweep.inputs, m.sweep.Base.Plans[i].ID
 	find := func(key string) int {
-		return slices.IndexFunc(inputs, func(in *input) bool { return in.replaces[0] == plan+"."+key })
+		return slices.IndexFunc(inputs, func(in *input) bool { return slices.Contains(in.replaces, plan+"."+key) })
 	}
 	procedure, window := find(procedureKey), find(windowKey)
 	if procedure < 0 || window < 0 {

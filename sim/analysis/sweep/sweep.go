@@ -10,6 +10,7 @@
 package sweep
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -18,6 +19,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/explain/replay"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
@@ -44,21 +46,22 @@ func (c *Config) addedSteps() (all []string) {
 	return all
 }
 
-// Sweep is a checked configuration and its scenario. Several goroutines may use it, since it never
-// changes.
+// Sweep is a checked configuration and its scenario. Several goroutines may use it.
 type Sweep struct {
 	Config
-	Base    *model.Scenario   // the scenario of the file, in which nothing varies
-	inputs  []*input          // what varies from run to run
-	votes   *votes            // nil unless the rule or the veto varies
-	names   map[*input]string // what a table calls each input
-	program *sim.Program      // the scenario, ready to be played without Raft
-	first   bool              // the sweep comes from a results file of format 1
+	Base       *model.Scenario // the scenario of the file, in which nothing varies
+	inputs     []*input        // what varies from run to run
+	votes      *votes          // nil unless the rule or the veto varies
+	objections objections
+	names      map[*input]string // what a table calls each input
+	program    *sim.Program      // the scenario, ready to be played without Raft
+	first      bool              // the sweep comes from a results file of format 1
 
 	hasChance bool // two runs of the same case can differ
 }
 
 // New returns the sweep of a configuration. The error says what is wrong with the configuration.
+// New refuses a scenario that [sim.Play] refuses.
 func New(c Config, s *model.Scenario) (*Sweep, error) {
 	if c.Runs < 2 || c.Runs > MaxRuns {
 		return nil, fmt.Errorf("a sweep must have 2 to %s runs, not %s", withCommas(MaxRuns), withCommas(c.Runs))
@@ -66,6 +69,9 @@ func New(c Config, s *model.Scenario) (*Sweep, error) {
 	if len(sim.Programs(s)) > 0 {
 		return nil, errors.New("cannot sweep a scenario that uses external programs; " +
 			"replace them with ordinary policies, or use \"parley run --allow-programs\" for a single run")
+	}
+	if err := replay.Raft(nil).Check(context.Background(), s); err != nil {
+		return nil, err
 	}
 	if len(c.Vary) == 0 {
 		c.Vary = []string{"seed"}
@@ -78,6 +84,9 @@ func New(c Config, s *model.Scenario) (*Sweep, error) {
 		}
 	}
 	if err := w.votes.prepare(); err != nil {
+		return nil, err
+	}
+	if err := w.prepareObjections(); err != nil {
 		return nil, err
 	}
 	if w.Direct && w.onlySeedVaries() && !drawsFromSeed(s) && !s.Bargains() {

@@ -31,6 +31,7 @@ func (w *Sweep) fileOf(run int) (*faultfile.File, error) {
 	for i := range want.Charter.Procedures {
 		v.procedure(&want.Charter.Procedures[i])
 	}
+	v.proceduresOf(want.Plans)
 	for range 2 { // a plan can be based on a later one, and takes over what is changed there
 		for i := range want.Plans {
 			v.plan(i, &want.Plans[i])
@@ -55,6 +56,9 @@ func (w *Sweep) baseFileOf(run int) (*faultfile.File, error) {
 		}
 		return file.Edited(faultfile.Set(about, "about"))
 	}
+	if changed := w.objectionsIn(run); changed != nil {
+		return &faultfile.File{Text: string(changed.Text), Scenario: changed.Scenario}, nil
+	}
 	file, err := faultfile.ReadFrom(w.Base.Origin, w.Text)
 	if err == nil {
 		file.Scenario.SetAdded(w.Added)
@@ -68,11 +72,13 @@ type varied struct {
 	err  error
 }
 
-func (v *varied) set(value string, path ...string) {
+func (v *varied) set(value string, path ...string) { v.edit(faultfile.Set(value, path...)) }
+
+func (v *varied) edit(edits ...edit.Edit) {
 	if v.err != nil {
 		return
 	}
-	file, err := v.file.Edited(faultfile.Set(value, path...))
+	file, err := v.file.Edited(edits...)
 	if v.err = err; err == nil {
 		v.file = file
 	}
@@ -108,11 +114,27 @@ func (v *varied) name() {
 	}
 }
 
+// proceduresOf gives plans their procedures. It changes all at once, since no file can have rivals with different ones.
+func (v *varied) proceduresOf(want []model.Plan) {
+	if v.err != nil {
+		return
+	}
+	var edits []edit.Edit
+	differs, places := false, edit.Locate("", []byte(v.file.Text))
+	for i, p := range want {
+		has := v.file.Scenario.Plans[i].Draft.Procedure
+		differs = differs || has != p.Draft.Procedure
+		if _, isHeir := places.Written("plans", p.ID, "based_on"); isHeir || has != p.Draft.Procedure {
+			edits = append(edits, faultfile.Set(scenarios.WriteText(p.Draft.Procedure), "plans", p.ID, "procedure"))
+		}
+	}
+	if differs {
+		v.edit(edits...)
+	}
+}
+
 func (v *varied) plan(i int, want *model.Plan) {
 	has := v.file.Scenario.Plans[i].Draft
-	if has.Procedure != want.Draft.Procedure {
-		v.set(scenarios.WriteText(want.Draft.Procedure), "plans", want.ID, "procedure")
-	}
 	for _, x := range want.Draft.Terms {
 		if !slices.ContainsFunc(has.Terms, func(y terms.Setting) bool { return x.Term == y.Term && x.Value.Equal(y.Value) }) {
 			v.set(scenarios.WriteValue(x.Value), "plans", want.ID, "terms", x.Term)

@@ -10,8 +10,7 @@ import (
 	"github.com/parley-sim/parley/sim/text"
 )
 
-// RefusedVetoes sums up [PlanResult.RefusedVetoes]. A varied rule can take a veto away, and the plan can then pass
-// only because that no is not counted.
+// RefusedVetoes sums up [PlanResult.RefusedVetoes]. A plan can pass only because such a no is not counted.
 type RefusedVetoes struct {
 	Runs     int      `json:"runs"`     // number of runs with a refused veto
 	Adopted  int      `json:"adopted"`  // how many of these adopted the plan

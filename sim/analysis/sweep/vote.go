@@ -188,8 +188,16 @@ func (v *votes) of(run int) *edit.ChangedVote {
 
 // baseOf returns the scenario to which the other inputs of a run are applied.
 func (w *Sweep) baseOf(run int) *model.Scenario {
-	if w.votes == nil {
-		return w.Base
+	if changed := w.changedIn(run); changed != nil {
+		return changed.Scenario
 	}
-	return w.votes.of(run).Scenario
+	return w.Base
+}
+
+// changedIn returns the edited file of a run, or nil if the run starts from the file itself.
+func (w *Sweep) changedIn(run int) *edit.ChangedVote {
+	if w.votes != nil { // the file then has only one procedure
+		return w.votes.of(run)
+	}
+	return w.objectionsIn(run)
 }

@@ -5,12 +5,13 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/text"
 )
 
-// LostVetoes says what follows if a varied rule or veto takes away a veto that the script uses.
+// LostVetoes says what follows if a varied rule, veto or procedure takes away a veto that the script uses.
 type LostVetoes struct {
 	Capitals []string `json:"capitals"` // ids of the capitals whose vetoes are played as objections, sorted
 
@@ -21,15 +22,16 @@ type LostVetoes struct {
 
 // lostVetoes reads a run without nodes. It returns nil if the run's script has all the vetoes of the file.
 func (w *Sweep) lostVetoes(run int, direct *sim.Report) *LostVetoes {
-	if w.votes == nil || w.votes.of(run).Objectors == nil {
+	changed := w.changedIn(run)
+	if changed == nil || changed.Objectors == nil {
 		return nil
 	}
-	lost := &LostVetoes{Capitals: w.votes.of(run).Objectors}
+	lost := &LostVetoes{Capitals: changed.Objectors}
 	played := playedReactions(direct)
 	if len(played) == 0 {
 		return lost
 	}
-	own := w.variantOf(w.Base, run)
+	own := applied(w.Base, terse.Filter(w.inputs, func(in *input) bool { return in.plans == nil }), run)
 	program, err := sim.CompileBrief(own)
 	if err != nil {
 		return lost

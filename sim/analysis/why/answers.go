@@ -33,13 +33,14 @@ func (f *changeFinder) addAnswers() {
 		if !slices.Contains(f.votePlans, r.plan) {
 			continue
 		}
+		moreConsent, moreObjections := f.canHelp(r.plan)
 		for _, a := range r.answers {
 			step := f.stepOf(a)
 			if step < 0 {
 				continue // a policy has answered
 			}
 			removal, now := removeFromStep(step, a.Capital), account.PositionOf(a.Verb)
-			if now == terms.Object && f.goal.moreConsent || now == terms.Consent && f.goal.moreObjections {
+			if now == terms.Object && moreConsent || now == terms.Consent && moreObjections {
 				kind, policy := KindPosition, ""
 				if a.Verb == terms.VerbVeto {
 					kind = KindVeto
@@ -87,9 +88,10 @@ func (f *changeFinder) addOtherAnswers(r *round, id string, answer *sim.Played, 
 	// A consent counts for a plan, and an objection counts against it. All other positions are
 	// not in this map, so they count 0.
 	support := map[terms.Position]int{terms.Object: -1, terms.Consent: 1}
+	moreConsent, moreObjections := f.canHelp(r.plan)
 	for i, verb := range []terms.Verb{terms.VerbAbstain, terms.VerbConsent, terms.VerbObject} { // the smallest change first
 		more := support[account.PositionOf(verb)] - support[now]
-		if more == 0 || more > 0 && !f.goal.moreConsent || more < 0 && !f.goal.moreObjections {
+		if more == 0 || more > 0 && !moreConsent || more < 0 && !moreObjections {
 			continue
 		}
 		step := f.newStep(id, at, terms.Move{Verb: verb, Plan: r.plan})

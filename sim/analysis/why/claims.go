@@ -50,7 +50,8 @@ func (x *changeSearch) tryEachCapital(found []*trial) claim {
 	for _, plan := range x.votePlans {
 		voters = union(voters, x.votersOn(plan)...)
 	}
-	c := claim{holds: len(voters) > 1, probed: map[string]string{}}
+	// The trials give the same answer to every plan, so they show nothing about a capital that takes sides between rivals.
+	c := claim{holds: len(voters) > 1 && len(x.rivals) == 0, probed: map[string]string{}}
 	for _, capital := range x.scenario.Charter.Capitals {
 		id := capital.ID
 		isOwn := func(t *trial) bool {

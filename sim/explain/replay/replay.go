@@ -177,6 +177,16 @@ func (play Raft) Play(ctx context.Context, s *model.Scenario) (r *sim.Report, er
 	return r, err
 }
 
+// Check returns the error with which [sim.Play] would refuse a file for its format or its vetoes.
+// It plays on Raft only if the file needs a check, and has faults.
+func (play Raft) Check(ctx context.Context, s *model.Scenario) error {
+	onNodes := func(x *model.Scenario) (*sim.Report, error) { return play.Play(ctx, x) }
+	if err := sim.CheckVetoes(ctx, s, onNodes); err != nil {
+		return err
+	}
+	return sim.CheckFormat(ctx, s, onNodes)
+}
+
 // Lasting returns a copy of a scenario whose run lasts at least as long as another run. Without a fixed horizon, a
 // change can move the end of a run, and two runs would then differ in whatever happens between their ends.
 // If capitals bargain, the horizon stays, because it sets the pace of their concessions.

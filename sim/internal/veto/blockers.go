@@ -35,6 +35,9 @@ type KeptOut func(capital string) (answer terms.Verb, is bool)
 // unless the record already has what that answer would have said. keptOut is nil if there were no faults.
 func Blockers(v *terms.PlanView, keptOut KeptOut) (blocks Blocks, excused []string) {
 	for _, why := range v.Because {
+		if why.Kind == terms.ReasonUnheard { // the plan has lapsed for want of their answers
+			why.Kind = terms.ReasonMissing
+		}
 		if why.Kind != terms.ReasonVeto && why.Kind != terms.ReasonObjection && why.Kind != terms.ReasonMissing {
 			continue
 		}

@@ -33,7 +33,7 @@ func (t *Talks) families() []*family {
 	// The longest paper founds a family, so that one on a few of its articles finds it.
 	for _, p := range slices.SortedStableFunc(slices.Values(t.papers), longestFirst) {
 		round := count(signed, func(x *paper) bool {
-			return x.plan != p.plan && matrix.AreRivals(x.text, p.text) && viewIn(t.alone, x.plan.ID).DecidedAt < p.at
+			return x.plan != p.plan && matrix.AreAlternatives(x.text, p.text) && viewIn(t.alone, x.plan.ID).DecidedAt < p.at
 		})
 		i := slices.IndexFunc(t.grouped, func(f *family) bool {
 			isChained := slices.ContainsFunc(f.papers, func(q *paper) bool { return p.buildsOn(q) || q.buildsOn(p) })
@@ -71,7 +71,7 @@ func (t *Talks) belongsTo(p, longer *paper) bool {
 	shares := slices.ContainsFunc(p.text, func(x terms.Setting) bool { return feasible.ValueIn(longer.text, x.Term) != nil })
 	isOwn := slices.Contains(t.book.Parties(longer.plan.Draft.Procedure, longer.text), t.author(p)) && t.author(p) != t.author(longer)
 	arePositions := p.holder != "" && longer.holder != ""
-	return matrix.AreRivals(p.text, longer.text) || shares && isOwn && IsTableOfPositions(t.s) || arePositions
+	return matrix.AreAlternatives(p.text, longer.text) || shares && isOwn && IsTableOfPositions(t.s) || arePositions
 }
 
 func (t *Talks) familyOf(p *paper) *family {
@@ -105,7 +105,7 @@ func (f *family) hasDraft() bool { return !f.drafts()[0].unwritten }
 // starts returns the drafts of which a deal can be made. One on a few of the articles is none.
 func (f *family) starts() []*paper {
 	longest := slices.MinFunc(f.drafts(), longestFirst).text
-	return terse.Filter(f.drafts(), func(p *paper) bool { return len(p.text) == len(longest) || matrix.AreRivals(p.text, longest) })
+	return terse.Filter(f.drafts(), func(p *paper) bool { return len(p.text) == len(longest) || matrix.AreAlternatives(p.text, longest) })
 }
 
 // isOpen reports whether it makes sense to ask what could pass: there is a text, and none is signed.

@@ -107,6 +107,7 @@ func (t *Talks) planFacts(l *factList, d *terms.Draft) {
 	l.add("length", d.Lifetimes(), strings.Join(terse.Each(d.Lifetimes(), t.lifetime), ", or "))
 	l.add("what it requires", d.Requires, t.conditions(d.Requires))
 	l.add("what it replaces", byID(d.Replaces), t.w.Replaced(d))
+	l.add("its rivals", byID(d.RivalOf), text.Join(terse.Each(d.RivalOf, t.w.Plan), "and"))
 	l.add("notice", d.Notice, span(d.Notice))
 	l.add("who extends it", d.ExtendedBy, t.body(d.ExtendedBy))
 	l.add("who verifies", d.VerifiedBy, t.body(d.VerifiedBy))

@@ -90,9 +90,9 @@ func (t *Table) scored(a *Article) (tests []terms.Test) {
 	return tests
 }
 
-// AreRivals reports whether two texts are drafts of the same thing: of the articles that either
+// AreAlternatives reports whether two texts are drafts of the same thing: of the articles that either
 // has, both have at least half.
-func AreRivals(a, b []terms.Setting) bool {
+func AreAlternatives(a, b []terms.Setting) bool {
 	shared := 0
 	for _, x := range a {
 		if feasible.ValueIn(b, x.Term) != nil {

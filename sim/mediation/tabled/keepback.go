@@ -26,10 +26,10 @@ func (t *Table) chooseLists() {
 }
 
 // Check fails if the version would show a withheld value, because the rules compute with it.
-// It also fails if the script proposes a replacement that the version cannot tell.
+// It also fails if the script proposes a replacement or a rival that the version cannot tell.
 func (t *Table) Check() error {
 	for _, step := range t.whole.Script {
-		if err := t.CheckReplacement(step.Move); err != nil {
+		if err := t.CheckLinks(step.Move); err != nil {
 			return err
 		}
 	}
@@ -50,21 +50,27 @@ func (t *Table) Check() error {
 	return nil
 }
 
-// CheckReplacement fails if a move, which can be nil, proposes a replacement that links a private draft and a
+// CheckLinks fails if a move, which can be nil, proposes a replacement or a rival that links a private draft and a
 // public plan. Without the draft, the public plan would have another fate.
-func (t *Table) CheckReplacement(m *terms.Move) error {
+func (t *Table) CheckLinks(m *terms.Move) error {
 	if m == nil || m.Verb != terms.VerbPropose {
 		return nil
 	}
-	successor := t.whole.Plan(m.Plan)
-	if successor == nil {
+	plan := t.whole.Plan(m.Plan)
+	if plan == nil {
 		return nil
 	}
-	for _, id := range successor.Draft.Replaces {
-		if old := t.whole.Plan(id); old != nil && old.Working != successor.Working {
-			return fmt.Errorf("%s replaces %s, but one of them is a private draft, which a copy must leave out; "+
-				"remove “replaces” or “working”", quoted(successor.ID), quoted(id))
-		}
+	crosses := func(id string) bool {
+		other := t.whole.Plan(id)
+		return other != nil && other.Working != plan.Working
+	}
+	const problem = "but one of them is a private draft, which a copy must leave out"
+	if i := slices.IndexFunc(plan.Draft.Replaces, crosses); i >= 0 {
+		return fmt.Errorf("%s replaces %s, %s; remove “replaces” or “working”", quoted(plan.ID), quoted(plan.Draft.Replaces[i]), problem)
+	}
+	if i := slices.IndexFunc(plan.Draft.RivalOf, crosses); i >= 0 { // the list can come from "based_on", so removing the key may not help
+		return fmt.Errorf("%s is a rival of %s, %s; give %[1]s a “rival_of” without %[2]s, such as “rival_of: []”, or remove “working”",
+			quoted(plan.ID), quoted(plan.Draft.RivalOf[i]), problem)
 	}
 	return nil
 }

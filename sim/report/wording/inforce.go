@@ -89,7 +89,8 @@ func (w Words) WaitingReplacements(plans []terms.PlanView) (all []account.Replac
 
 func HasLastingAgreement(v *terms.PlanView) bool { return v.Agreement != nil && !IsOver(v.Agreement) }
 
-const contradictionRemedy = `To end an earlier agreement, name it in a new plan, with "replaces" or --replaces.`
+const contradictionRemedy = `To end an earlier agreement, name it in a new plan, with "replaces" or --replaces. ` +
+	`To adopt only one of two plans, use "rival_of" or --rival-of.`
 
 func needsRemedy(c inforce.Contradiction) bool { return !c.IsReplacement }
 

@@ -209,7 +209,7 @@ func cameTooLate(n *notes.Note, record []terms.Entry) bool {
 				isLate = false
 			}
 		}
-		asksForExtension := x.Move.Verb == terms.VerbExtend && x.Move.Plan == n.Move.Plan && x.Move.Step == ""
+		asksForExtension := x.Move.Verb == terms.VerbExtend && x.Move.Plan == n.Move.Plan && x.Move.Step == "" && !x.Move.ExtendsVote()
 		if cameBefore && asksForExtension && !x.Result.Refused && mayAnswerExtension(n.Move) {
 			isLate = false
 		}

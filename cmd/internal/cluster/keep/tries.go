@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -103,13 +104,14 @@ func (all tries) address(acts []act) {
 			acts[i].move = all.addressed(a.move, all.at(a.move.Plan, committedAt, a.move.Version))
 		}
 		if a.move != nil && a.move.Draft != nil {
-			acts[i].move = all.replacingLastTries(*acts[i].move)
+			acts[i].move = all.namingTries(a.move.Plan, *acts[i].move)
 		}
 	}
 }
 
-// replacingLastTries lets a proposal name the agreements that it replaces by their ids in the file.
-func (all tries) replacingLastTries(m terms.Move) *terms.Move {
+// namingTries lets a proposal of a plan name the agreements that it replaces, and its rivals, by their ids in the file.
+// Only the last try of a plan can be replaced, but each is a rival.
+func (all tries) namingTries(plan string, m terms.Move) *terms.Move {
 	m.Draft = new(*m.Draft)
 	m.Draft.Replaces = slices.Clone(m.Draft.Replaces)
 	for i, id := range m.Draft.Replaces {
@@ -117,6 +119,17 @@ func (all tries) replacingLastTries(m terms.Move) *terms.Move {
 			m.Draft.Replaces[i] = of[len(of)-1].id
 		}
 	}
+	var rivals []string
+	for _, id := range m.Draft.RivalOf {
+		switch {
+		case id == plan:
+		case all[id] == nil:
+			rivals = append(rivals, id)
+		default:
+			rivals = append(rivals, terse.Each(all[id], func(x *try) string { return x.id })...)
+		}
+	}
+	m.Draft.RivalOf = rivals
 	return &m
 }
 

@@ -53,12 +53,16 @@ func Cluster(record []terms.Entry, noted []notes.Note, written []model.Plan) (*T
 	charter := record[0].Move.Charter
 	state, tries := replay(record)
 	tries.name(written)
+	for i, a := range s.acts {
+		s.acts[i].isLeftOut = a.isLeftOut || a.isFailedRequestForTime(charter.Rules())
+	}
 	tries.address(s.acts)
 	for i, a := range s.acts {
 		s.acts[i].isLeftOut = a.isLeftOut || charter.Rules().HasOpenAgenda() && a.isRefusedByAgenda()
 	}
 	leaveOutBadReplacements(s.acts)
 	t := &Typed{LeftOut: s.refused, stopped: s.stopped, end: s.end, state: state, file: plansOf(s.acts, charter, written)}
+	dropImpossibleRivals(t.file, s.acts)
 	t.file.Charter.Procedures = withCallers(charter, record)
 	t.noteEnds(tries, declare(t.file, s.acts))
 	reader := scenarios.NewWords(&t.file.Charter, t.file.Plans, incidentsIn(s.acts)...)
@@ -137,6 +141,17 @@ func (t *Typed) canExpress(m *terms.Move, reader *scenarios.Words) bool {
 func (t *Typed) hasText(id string, d *terms.Draft) bool {
 	p := t.file.Plan(id)
 	return p != nil && isSameDraft(d, &p.Draft)
+}
+
+func (a *act) isRefused() bool { return a.entry != nil && a.entry.Result.Refused }
+
+// isFailedRequestForTime reports whether a move with the verb extend was refused, but could count in a script. That
+// cannot name the version of a vote, and can have later rules, under which a vote can be extended.
+func (a *act) isFailedRequestForTime(rules terms.Edition) bool {
+	if a.move == nil || a.move.Verb != terms.VerbExtend || a.move.Step != "" || !a.isRefused() {
+		return false
+	}
+	return a.move.ExtendsVote() || rules.HasOwnWords() && !rules.ExtendsVotes()
 }
 
 // meant returns the move for the script. That gives an answer the version which its node has, so it seldom needs one.

@@ -339,3 +339,55 @@ script:
 		}
 	}
 }
+
+func TestRivalsAndMovedDeadlinesAreKept(t *testing.T) {
+	s := parsed(t, `format: 2
+capitals: [a, b, c]
+terms: {flow: {quantity: 1..9}}
+procedures: {slow: {rule: majority, window: 1d}, other: {rule: majority, window: 2d}}`)
+	plans := []string{"dam", "the road", "mill"}
+	verbs := []terms.Verb{terms.VerbPropose, terms.VerbPropose, terms.VerbConsent, terms.VerbExtend, terms.VerbExtend, terms.VerbWithdraw}
+	lost, moved := 0, 0
+	for seed := range uint64(200) {
+		random := rand.New(rand.NewPCG(seed, 3))
+		y := &typist{s: s, state: terms.New(terms.Options{NoHashes: true}), now: s.Start}
+		y.do(terms.Move{Verb: terms.VerbCharter, Charter: &s.Charter})
+		for range 30 {
+			y.now += terms.Instant(7 + 30_000*(random.IntN(5)/4))
+			m := terms.Move{Capital: string("abc"[random.IntN(3)]), Verb: verbs[random.IntN(len(verbs))], Plan: plans[random.IntN(3)]}
+			switch m.Verb {
+			case terms.VerbPropose:
+				m.Draft = &terms.Draft{Procedure: []string{"slow", "other"}[random.IntN(6)/5], Lasts: 2 * terms.Day,
+					RivalOf: terse.Filter(plans, func(id string) bool { return id != m.Plan && y.state.Version(id) > 0 && random.IntN(2) == 0 })}
+			case terms.VerbExtend:
+				m.For, m.Version = terms.Day, y.state.Version(m.Plan)
+			}
+			y.do(m)
+			for _, e := range y.record[len(y.record)-1].Result.Events {
+				if e.Kind == terms.EventVoteExtended {
+					moved++
+				}
+			}
+		}
+		y.now += 60
+		y.do(terms.Move{Capital: "a", Verb: terms.VerbClock})
+		typed := kept(t, y.record)
+		text := typed.Text(false)
+		r := played(t, parsed(t, text), sim.Direct)
+		if d := typed.Difference(r.Plans); d != "" {
+			t.Fatalf("seed %d: %s\n%s", seed, d, text)
+		}
+		for _, want := range typed.ends {
+			got := r.Plans[slices.IndexFunc(r.Plans, func(v terms.PlanView) bool { return v.ID == want.ID })]
+			if got.Closes != want.Closes || got.Agreement != nil && got.Agreement.Until != want.Agreement.Until {
+				t.Fatalf("seed %d: %s has another deadline or end in\n%s", seed, want.ID, text)
+			}
+			if want.LostTo() != "" {
+				lost++
+			}
+		}
+	}
+	if lost < 20 || moved < 20 {
+		t.Errorf("only %d plans have lost to a rival, and %d deadlines have moved", lost, moved)
+	}
+}

@@ -27,6 +27,7 @@ type planChoice struct {
 	Terms map[string]string `json:"terms"`
 
 	Replaces []string `json:"replaces,omitempty"`
+	RivalOf  []string `json:"rivalOf,omitempty"`
 }
 
 // choices reads the scenario as "parley propose" does. If it cannot be read, that command says why.
@@ -55,7 +56,7 @@ func choicesOf(charter *terms.Charter, plans []model.Plan) choices {
 	}
 	for _, p := range plans {
 		plan := planChoice{ID: p.ID, Title: cmp.Or(p.Draft.Title, p.ID), Terms: map[string]string{}}
-		plan.Replaces = p.Draft.Replaces
+		plan.Replaces, plan.RivalOf = p.Draft.Replaces, p.Draft.RivalOf
 		for _, s := range p.Draft.Terms {
 			plan.Terms[s.Term] = writeForSet(s.Value)
 			offer(s.Term, s.Value)

@@ -18,7 +18,7 @@ var (
 	pageRepairs  = []string{"restart", "resume", "heal"}
 	pageCommands = append([]string{"propose", "amend", "consent", "object", "veto", "call", "crash", "pause", "isolate", "skip"},
 		pageRepairs...)
-	pageFlags = []string{"set", "drop", "citing", "replaces", "version", "as"}
+	pageFlags = []string{"set", "drop", "citing", "replaces", "rival-of", "version", "as"}
 )
 
 // pageCommand is a command line whose parts are told apart, so that no text can become a flag.

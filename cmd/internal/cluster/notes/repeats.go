@@ -46,7 +46,7 @@ func setsVote(m, vote *terms.Move) bool {
 	case terms.VerbLift:
 		return isOwn && isOnPlan
 	case terms.VerbExtend:
-		return isOwn && isOnPlan && vote.Verb != terms.VerbConsent
+		return isOwn && isOnPlan && !m.ExtendsVote() && vote.Verb != terms.VerbConsent
 	}
 	return isOwn && isOnPlan && m.IsAnswer()
 }

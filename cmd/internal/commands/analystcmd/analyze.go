@@ -35,7 +35,7 @@ acceptable values for each term, and who can block each stage.
 
 For a script with several plans, the report begins with how the plans end
 without the script's faults, and says what each failed plan would need. Use
---plan for the full answer on a plan and its rivals.
+--plan for the full answer on a plan and its alternatives.
 
 If capitals have scores, it also shows who accepts which deals, how many
 deals pass, the Pareto frontier, the Nash point and the egalitarian point.

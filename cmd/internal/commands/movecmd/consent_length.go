@@ -20,7 +20,10 @@ import (
 	"github.com/parley-sim/parley/sim/text"
 )
 
-const lengthHelp = `Without --for, you agree to the duration that was requested. If the requests
+const lengthHelp = `If the plan is open, or with --version, the request is only about the vote.
+It is refused if it arrives after the vote has ended.
+
+Without --for, you agree to the duration that was requested. If the requests
 differ, the move is refused, and Parley lists them. In a terminal, it asks
 you to confirm the latest one instead (see "parley help consent").
 
@@ -56,7 +59,8 @@ func lengthsAsked(record []terms.Entry, m *terms.Move) (requests []*terms.Move) 
 
 func endsRequest(e *terms.Event, m *terms.Move) bool {
 	if m.Step == "" {
-		return e.Kind == terms.EventExtended && e.Plan == m.Plan
+		ends := []terms.EventKind{terms.EventExtended, terms.EventVoteExtended, terms.EventStageOpened, terms.EventDecided}
+		return slices.Contains(ends, e.Kind) && e.Plan == m.Plan
 	}
 	return e.Facts != nil && e.Facts.Step == m.Step && (e.Kind == terms.EventDeadlineMoved || e.Facts.Is == terms.StepWaiting)
 }
@@ -121,4 +125,30 @@ func chooseLength(ctx context.Context, c *cli.Context, s *connect.Session, m *te
 	}
 	m.For, m.Until = last.For, last.Until
 	return nil
+}
+
+// needsVersionOfVote reports whether a move could extend either the vote on a plan or its agreement.
+func needsVersionOfVote(s *connect.Session, m *terms.Move) bool {
+	return m.Verb == terms.VerbExtend && m.Step == "" && m.Version == 0 && s.Charter.Rules().ExtendsVotes()
+}
+
+// versionOfVote returns the version of a plan if it is open, and otherwise 0. A request that names it cannot
+// extend the agreement by arriving late. A move that is retried keeps the version that it was recorded with.
+func versionOfVote(ctx context.Context, c *cli.Context, s *connect.Session, m *terms.Move) int {
+	var retried *terms.Move
+	if c.IsSet("number") {
+		_ = s.EachMove(ctx, 1, node.Local, func(x *terms.Entry) error { // if no node answers, the move will say so
+			if x.Move.Capital == m.Capital && x.Move.Number == c.Uint64("number") {
+				retried = new(x.Move)
+			}
+			return nil
+		})
+	}
+	if retried != nil {
+		return retried.Version
+	}
+	if plan, found := latestPlan(ctx, s, m.Plan); found && plan.Outcome == terms.Open {
+		return plan.Version
+	}
+	return 0
 }

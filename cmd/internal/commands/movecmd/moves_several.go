@@ -29,6 +29,8 @@ type joint struct {
 	remaining []string    // the capital whose turn it is, and those after it; nil if there is only one
 	confirmed *terms.Move // the move that the user has confirmed for all of them; nil before that
 
+	voteVersion int // of the open plan for which the first has asked more time
+
 	session    *connect.Session // in which that text was made
 	isRecorded bool             // the move of the present turn is in the record, so it must not be retried
 }
@@ -103,6 +105,9 @@ func cannotVote(ctx context.Context, s *connect.Session, m *terms.Move) bool {
 	voters := votersIn(plan.Tally)
 	switch a := plan.Agreement; {
 	case plan.Outcome == terms.Open:
+		if callers := s.Charter.ProcedureOf(&plan).Callers; m.Verb == terms.VerbExtend && len(callers) > 0 {
+			voters = callers
+		}
 	case a != nil && a.Extension != nil && m.Verb != terms.VerbConsent:
 		voters = votersIn(a.Extension.Tally)
 	case m.Verb == terms.VerbExtend: // only the first request shows who votes on it
@@ -154,6 +159,12 @@ func makeMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 	if slices.Contains(j.unnamed, move.Capital) && cannotVote(ctx, s, move) {
 		j.skipped++
 		return nil
+	}
+	if needsVersionOfVote(s, move) {
+		if j.voteVersion == 0 {
+			j.voteVersion = versionOfVote(ctx, c, s, move)
+		}
+		move.Version = j.voteVersion
 	}
 	if j.confirmed != nil && j.consent == nil {
 		move.Version, move.For, move.Until = j.confirmed.Version, j.confirmed.For, j.confirmed.Until

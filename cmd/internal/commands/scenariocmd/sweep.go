@@ -75,6 +75,7 @@ func runSweep(e *console.Env, c *cli.Context) error {
 	if err != nil {
 		return err
 	}
+	s.KeepsRefusedVetoes = true // they were checked when the file was loaded
 	w, err := sweep.New(sweep.Config{Version: sweepVersion(), Text: string(s.Text),
 		Vary: c.StringSlice("vary"), Added: s.Added,
 		Seed: c.Int64("seed"), Runs: c.Int("runs"), Direct: c.Bool("direct")}, s.Scenario)

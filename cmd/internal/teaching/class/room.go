@@ -109,7 +109,9 @@ func openRoom(ctx context.Context, number int, s *model.Scenario, folder string,
 		if i := slices.IndexFunc(s.Script, opens); i >= 0 {
 			by, plan = s.Script[i].By[0], s.Plan(s.Script[i].Move.Plan)
 		}
-		_, err = r.submit(ctx, by, terms.Move{Verb: terms.VerbPropose, Plan: plan.ID, Draft: &plan.Draft, NoConsent: true}, 0)
+		draft := plan.Draft
+		draft.RivalOf = nil // nor has it a rival, and that could be a private draft
+		_, err = r.submit(ctx, by, terms.Move{Verb: terms.VerbPropose, Plan: plan.ID, Draft: &draft, NoConsent: true}, 0)
 	}
 	r.takeElections() // the first one is no news
 	return r, err

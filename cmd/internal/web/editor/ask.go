@@ -50,7 +50,9 @@ func (e *Engine) why(ctx context.Context, q *question, progress func(any)) (*Way
 		}
 		return run.Report, nil
 	}
-	base, err := why.PlayUnchanged(ctx, q.s, q.s.Seed, player)
+	checked := *q.s // by checkRuns
+	checked.KeepsRefusedVetoes = true
+	base, err := why.PlayUnchanged(ctx, &checked, q.s.Seed, player)
 	if err != nil {
 		return nil, err
 	}

@@ -2,6 +2,7 @@ package editor
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
@@ -22,6 +23,7 @@ type planChoice struct {
 	choice
 	Votes []voteHandle `json:"votes"` // one for each stage
 	Terms []string     `json:"terms"` // the ids of those in its first version
+	Kind  string       `json:"kind"`  // rivals must have the same procedure, and be both private or both public
 }
 
 type termChoice struct {
@@ -55,7 +57,7 @@ func (q *question) planChoices() []planChoice {
 		for _, x := range plan.Draft.Terms {
 			ids = append(ids, x.Term)
 		}
-		all = append(all, planChoice{choice{plan.ID, words.Title(plan.ID)}, byProcedure[procedure], ids})
+		all = append(all, planChoice{choice{plan.ID, words.Title(plan.ID)}, byProcedure[procedure], ids, fmt.Sprint(procedure, " ", plan.Working)})
 	}
 	return all
 }

@@ -314,7 +314,7 @@ func limitsOf(p *model.Party, field string) (all []limit) {
 func (o *outline) onlyInFile() string {
 	has := func(is func(p model.Party) bool) bool { return slices.ContainsFunc(o.s.Parties, is) }
 	rest := o.plan.Draft
-	rest.Title, rest.Procedure, rest.Terms, rest.LastsTerm = "", "", nil, ""
+	rest.Title, rest.Procedure, rest.Terms, rest.LastsTerm, rest.RivalOf = "", "", nil, "", nil
 	var all []string
 	for _, x := range []struct {
 		is   bool

@@ -27,6 +27,8 @@ type handle struct {
 	Dropped  []string          `json:"dropped,omitempty"`  // by an amendment
 	Citing   []string          `json:"citing,omitempty"`
 
+	Rivals []string `json:"rivals,omitempty"` // of the plan of a proposal
+
 	Reaction *reaction `json:"reaction,omitempty"` // nil unless it waits for a condition
 
 	Ender     int   `json:"ender"` // see [faultfile.Ending]
@@ -119,7 +121,7 @@ func handleOf(steps faultfile.Steps, i int) handle {
 		h.Dropped, h.Citing = m.Drop, m.Citing
 		set := m.Set
 		if plan := steps.Scenario.Plan(m.Plan); plan != nil && m.Verb == terms.VerbPropose {
-			set = plan.Draft.Terms
+			set, h.Rivals = plan.Draft.Terms, steps.Scenario.Rivals(plan.ID)
 		}
 		for _, x := range set {
 			h.Set[x.Term] = typedValue(steps.Scenario.Charter.Term(x.Term), x.Value)

@@ -172,3 +172,42 @@ func TestApplyingASuggestedChange(t *testing.T) {
 		wantParts(t, fmt.Sprint(c), answer["text"].(string), c.want)
 	}
 }
+
+func TestChoosingRivalsChangesNoOtherRivalry(t *testing.T) {
+	e := newEngine()
+	for seed, plans := range []string{
+		"plans: {truce: {rival_of: [large, short]}, large: {based_on: truce}, short: {based_on: large}}\n",
+		"plans: {truce: {}, large: {rival_of: truce}, short: {rival_of: [large, truce]}}\n",
+		"  - {at: day 3, propose: large, terms: {zone: wide}, by: south}\n  - {at: day 3, propose: short, terms: {zone: thin}, rival_of: large, by: isle}\n",
+	} {
+		r := rand.New(rand.NewPCG(uint64(seed), 1))
+		text := truceHead + strings.Replace(truceScript, "by: north", "by: north"+strings.Repeat(", terms: {zone: none}", seed/2), 1) + plans
+		for range 6 {
+			before, want := parsed(t, []byte(text)), pick(r, []string{}, []string{"large"}, []string{"short"}, []string{"large", "short"})
+			answer, err := try(t, e, "play", object{"text": text, "gesture": object{"do": "turn", "step": 0, "verb": "propose", "rivals": want}})
+			if err != nil {
+				t.Fatalf("%v: %v\n%s", want, err, text)
+			}
+			text = answer["text"].(string)
+			after := parsed(t, []byte(text))
+			if !slices.Equal(after.Rivals("truce"), want) || slices.Contains(after.Rivals("large"), "short") != slices.Contains(before.Rivals("large"), "short") {
+				t.Fatalf("want only the rivals of truce to change, to %v:\n%s", want, text)
+			}
+		}
+	}
+}
+
+func TestPrivateDraftsAndRivals(t *testing.T) {
+	e := newEngine()
+	text := truceHead + "plans: {truce: {terms: {zone: wide}, rival_of: [pause, idea]}, pause: {}, idea: {working: true}}\n" + truceScript
+	for _, change := range []object{{"plan": "idea", "discard": true}, {"plan": "truce", "draft": true}} {
+		answer, err := try(t, e, "edit", object{"text": text, "change": change})
+		if err != nil {
+			t.Fatalf("%v: %v", change, err)
+		}
+		text = answer["text"].(string)
+	}
+	if got := parsed(t, []byte(text)).Rivals("pause"); !slices.Equal(got, []string{"truce"}) || strings.Contains(text, "idea") {
+		t.Errorf("pause has the rivals %v in\n%s", got, text)
+	}
+}

@@ -31,7 +31,7 @@ type drafts struct {
 
 func newDrafts(s *model.Scenario, end *recap.Conference, plan string) *drafts {
 	own := textOf(end, plan)
-	rivals := slices.DeleteFunc(plans(end), func(id string) bool { return id != plan && !matrix.AreRivals(own, textOf(end, id)) })
+	rivals := slices.DeleteFunc(plans(end), func(id string) bool { return id != plan && !matrix.AreAlternatives(own, textOf(end, id)) })
 	return draftsOf(s, end, plan, rivals)
 }
 

@@ -126,6 +126,9 @@ func addWorkingText(c *recap.Conference, f *sourceFile, base string, values map[
 	}
 	id, title := nextPlan(c.Scenario, "Draft")
 	plan := fmt.Sprintf("title: %s, based_on: %s, working: true", title, scenarios.WriteText(base))
+	if len(c.Scenario.Plan(base).Draft.RivalOf) > 0 { // a private draft must not end the vote on a real plan
+		plan += ", rival_of: []"
+	}
 	if set != nil {
 		plan += ", terms: {" + strings.Join(set, ", ") + "}"
 	}
@@ -157,6 +160,7 @@ func pressed(c *recap.Conference, plan string, settings []terms.Setting, changed
 	}
 	s, proposal := *c.Scenario, proposal(c, plan)
 	copied, at := model.Plan{Draft: s.Plan(plan).Draft, Working: true}, proposal.Time.Sub(s.Start)
+	copied.Draft.RivalOf = nil
 	copied.ID, copied.Draft.Title = nextPlan(c.Scenario, "Draft")
 	by, noConsent := neutralProposer(c, proposal)
 	s.Plans = append(slices.Clip(s.Plans), copied)
@@ -166,9 +170,9 @@ func pressed(c *recap.Conference, plan string, settings []terms.Setting, changed
 }
 
 // alone takes the proposals of other plans out of a scenario, if they cannot affect a plan: the script
-// has only proposals at fixed times, no plan replaces another, and the plan waits for no condition.
+// has only proposals at fixed times, no plan replaces another or has a rival, and the plan waits for no condition.
 func alone(s *model.Scenario, plan string) *model.Scenario {
-	if slices.ContainsFunc(s.Plans, func(p model.Plan) bool { return len(p.Draft.Replaces) > 0 }) {
+	if slices.ContainsFunc(s.Plans, func(p model.Plan) bool { return len(p.Draft.Replaces)+len(p.Draft.RivalOf) > 0 }) {
 		return s
 	}
 	if d := &s.Plan(plan).Draft; len(d.Requires)+len(d.Steps)+len(d.LongestOf) == 0 && !s.Bargains() && !slices.ContainsFunc(s.Script, func(x model.Step) bool {
@@ -240,6 +244,10 @@ func discard(c *recap.Conference, f *sourceFile, plan string) (string, error) {
 		if id := c.Scenario.Plans[i].ID; baseOf(f, id) == plan {
 			return "", fmt.Errorf("cannot discard this draft, because %s is based on it; discard that plan first", c.Wording.Plan(id))
 		}
+	}
+	file := faultfile.Steps{File: &faultfile.File{Text: f.text, Scenario: c.Scenario}, Places: f.places()}
+	for _, e := range file.SetRivals(plan, nil) {
+		f.change(e)
 	}
 	if steps := stepsAbout(c.Scenario, plan); len(steps) == len(c.Scenario.Script) {
 		f.remove("script")

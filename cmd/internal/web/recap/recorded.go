@@ -98,7 +98,7 @@ func (c *Conference) answersClause(p *account.Plan) string {
 	case v.Version == 0 || v.Agreement != nil && v.Agreement.Status == terms.Collapsed:
 		return ""
 	case v.LostTo() != "":
-		return "its rival " + c.Wording.Plan(v.LostTo()) + " was adopted"
+		return "Its rival " + c.Wording.Plan(v.LostTo()) + " was adopted."
 	case v.Outcome == terms.Withdrawn:
 		return c.who([]string{v.Proposer}, "withdrew the plan", "withdrew the plan")
 	case isRejectedByVeto(p): // the outcome has named the vetoes

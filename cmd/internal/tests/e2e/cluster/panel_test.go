@@ -249,3 +249,18 @@ func TestThePanelExplainsAReplacement(t *testing.T) {
 		t.Errorf("want the 10 terms that were neither edited nor dropped, got: %s", out)
 	}
 }
+
+func TestThePanelProposesARival(t *testing.T) {
+	skipIfShort(t)
+	m := harness.LocalCluster{T: t, Folder: filepath.Join(t.TempDir(), "talks")}
+	p := openPanel(t, "--data", m.Folder, "ash", "birch", "cedar")
+	m.Want(0, "propose truce --set zone=closed --as birch")
+	p.awaitText(".panel", "truce v1")
+	p.press("Propose a plan…", "truce")
+	p.fill("Name", "peace")
+	p.fill("New term", "zone")
+	p.fill("with the value", "open")
+	p.run("Propose as Ash")
+	p.awaitText(".panel .replaces", "Rival of truce")
+	m.Want(0, "consent peace --as birch,cedar", "WITHDRAWN")
+}

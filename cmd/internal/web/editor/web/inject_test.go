@@ -88,3 +88,12 @@ func TestDetailsOfAMoveWithoutAStep(t *testing.T) {
 	browser.Do(p, chromedp.KeyEvent(kb.Escape))
 	p.Await(`document.querySelector(".details-pane").hidden && document.activeElement.matches(".grip")`)
 }
+
+func TestACounterProposalBecomesARival(t *testing.T) {
+	p, _ := openRun(t, pact(t))
+	press(p, "Add a move by Dune")
+	choose(p, "verb propose", "propose: plan-2, by: dune")
+	choose(p, "rival pact", "rival_of: [pact]")
+	p.Await(`document.querySelector('.panel [name="rival pact"]').getAttribute("aria-pressed") === "true"`)
+	p.MustBeAccessible("the form of a rival proposal")
+}

@@ -209,7 +209,7 @@ export class StepSubject {
     const isWritten = verb === this.handle.verb;
     if (verb === "amend") return this.sheet.rows(played, isWritten ? this.handle : { verb });
     if (!isWritten || played.isTask) return null;
-    if (verb === "propose") return [this.nameRow(played), this.sheet.rows(played, this.handle)];
+    if (verb === "propose") return [this.nameRow(played), this.sheet.rows(played, this.handle), this.rivalsRow(played)];
     const terms = verb === "veto" || verb === "object" ? this.citable(played, run) : [];
     const cite = (/** @type {string[]} */ ids) => this.choose({ citing: ids });
     return terms.length > 0 && h("div.term-sheet", {}, row("citing", toggles(terms, citing, cite, "citing")));
@@ -223,6 +223,18 @@ export class StepSubject {
       else this.form.say("Give the plan a name.", true);
     };
     return h("div.name-of-plan", {}, row(field("Plan name", name, rename)));
+  }
+
+  /**
+   * rivalsRow offers the plans of the same kind: only those can be rivals.
+   * @param {Played} played
+   */
+  rivalsRow({ plans }) {
+    const { plan, rivals = [] } = this.handle;
+    const own = plans.find(({ id }) => id === plan);
+    const others = plans.filter(({ id, kind }) => rivals.includes(id) || (id !== plan && kind === own?.kind));
+    const choose = (/** @type {string[]} */ ids) => this.form.hooks.commit({ do: "turn", step: this.step, verb: "propose", rivals: ids });
+    return others.length > 0 && row("rival of", toggles(others, rivals, choose, "rival"));
   }
 
   /**

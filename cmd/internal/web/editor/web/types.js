@@ -32,16 +32,16 @@
  * A gesture has its times in seconds since the start. whatif.go, handles.go, choices.go and strip.go describe these fields.
  * @typedef {{do: string, step?: number, at?: number, verb?: string, nodes?: string[], plan?: string, term?: string, value?: string,
  *   stage?: string, opened?: number, typed?: string, typedFor?: string, drop?: boolean, citing?: string[],
- *   newPlan?: boolean, title?: string}} Gesture
+ *   newPlan?: boolean, title?: string, rivals?: string[]}} Gesture
  * @typedef {{line: number, verb: string, isFault?: boolean, nodes: string[], plan?: string, set?: Record<string, string>, atWord: string,
  *   forWord: string, isUntil?: boolean, at?: number, isOneWay?: boolean, ender?: number, latestEnd?: number, verbs: string[],
- *   dropped?: string[], citing?: string[], reaction?: {afterWord: string, verb?: string}, locked: Record<string, string | undefined>}} Handle
+ *   dropped?: string[], citing?: string[], rivals?: string[], reaction?: {afterWord: string, verb?: string}, locked: Record<string, string | undefined>}} Handle
  * @typedef {{stage: string, line: number, members: string[], rule: string, window: string, silence: string, says: string, locked?: string,
  *   vetoes?: string[], isFixed?: boolean}} Vote
  * @typedef {{id: string, name: string}} Named
  * @typedef {{text: string, step: number, film: import("../../shared/run/types.js").Film, horizon: number, note?: string, steps: Handle[],
  *   lanes: {fault: boolean, answer: boolean, faults: string[], moves: string[], isFixed?: boolean, line?: number}[],
- *   plans: (Named & {votes: Vote[], terms: string[]})[], terms: (Named & {values: Named[]})[],
+ *   plans: (Named & {votes: Vote[], terms: string[], kind: string})[], terms: (Named & {values: Named[]})[],
  *   isTask?: boolean, notation: number}} Played
  * @typedef {{from: number, to: number, words: string, sign: string}} Stretch
  * @typedef {{stretches: Stretch[], isWhole?: boolean, hasGaps?: boolean, others?: string[]}} Outcomes

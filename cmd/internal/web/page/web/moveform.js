@@ -9,7 +9,7 @@ import { textOf } from "../../shared/run/texts.js";
 /** @import {Command} from "./commands.js" */
 /**
  * @typedef {object} Choices what the scenario offers; only the control address serves them
- * @property {{id: string, title: string, terms?: Record<string, string>, replaces?: string[]}[]} plans
+ * @property {{id: string, title: string, terms?: Record<string, string>, replaces?: string[], rivalOf?: string[]}[]} plans
  * @property {Record<string, string[]>} values by term
  */
 /**
@@ -23,7 +23,8 @@ import { textOf } from "../../shared/run/texts.js";
  * @property {string} [newValue]
  * @property {string[]} [citing]
  * @property {string[]} [replaces] the agreements that a proposal replaces
- * @property {string[][]} [inherited] the terms of those agreements, in the form of given
+ * @property {string[]} [rivalOf] the plans that must not be adopted together with it
+ * @property {string[][]} [inherited] the terms of the replaced agreements, in the form of given
  */
 /** @typedef {{id: string, name: string, given: string, text: string, values: string[]}} Term given is "" if it is new */
 
@@ -54,7 +55,7 @@ export class MoveForm {
    */
   constructor(draft, choices, onchange) {
     /** @type {Draft} each change replaces it */
-    this.draft = { edits: [], newTerm: "", newValue: "", citing: [], replaces: [], inherited: [], ...draft };
+    this.draft = { edits: [], newTerm: "", newValue: "", citing: [], replaces: [], rivalOf: [], inherited: [], ...draft };
     this.choices = choices;
     this.onchange = onchange;
   }
@@ -112,7 +113,7 @@ export class MoveForm {
    * @returns {Command}
    */
   command(capital) {
-    const { verb, plan, version, citing, replaces } = this.draft;
+    const { verb, plan, version, citing, replaces, rivalOf } = this.draft;
     const { terms, scenarioPlan } = this;
     const flags = [
       ...terms.filter(isSet).map(({ id, text }) => ["set", `${id}=${text.trim()}`]),
@@ -120,6 +121,7 @@ export class MoveForm {
       ...terms.filter(({ id, given }) => given && citing.includes(id)).map(({ id }) => ["citing", id]),
     ];
     if (!scenarioPlan?.replaces) flags.push(...replaces.map((id) => ["replaces", id]));
+    if (!scenarioPlan?.rivalOf) flags.push(...rivalOf.map((id) => ["rival-of", id]));
     if (version) flags.push(["version", String(version)]);
     return { verb, subject: scenarioPlan?.id ?? plan.trim(), flags: [...flags, ["as", capital]] };
   }
@@ -162,7 +164,7 @@ export class MoveForm {
   rows(run, name) {
     const { verb, plan, version } = this.draft;
     const heading = h("h2", {}, `${name} ${WORDS[verb].does} `, version ? `${plan} v${version}` : "a plan");
-    if (verb === "propose") return [heading, this.planRows(run), h("div", {}, this.replacesRow(run)), this.termRows()];
+    if (verb === "propose") return [heading, this.planRows(run), h("div", {}, this.replacesRow(run), this.rivalsRow(run)), this.termRows()];
     return [heading, verb === "amend" ? this.termRows() : this.citingRow()];
   }
 
@@ -218,6 +220,16 @@ export class MoveForm {
     const offers = [...ids].sort().map((id) => ({ id, name: id }));
     const toggle = (/** @type {string} */ id) => this.replace(run, toggled(this.draft.replaces, id));
     return offers.length > 0 && row("Replaces:", buttons("replaces", offers, this.draft.replaces, toggle));
+  }
+
+  /** @param {Run} run */
+  rivalsRow(run) {
+    const given = this.scenarioPlan?.rivalOf;
+    if (given) return row(`Rival of: ${given.join(", ")}`);
+    const open = [...run.plans.keys()].filter((id) => run.plans.get(id)?.at(Infinity)?.outcome === "open");
+    const offers = [...new Set([...open, ...this.draft.rivalOf])].sort().map((id) => ({ id, name: id }));
+    const toggle = (/** @type {string} */ id) => this.change({ rivalOf: toggled(this.draft.rivalOf, id) });
+    return offers.length > 0 && row("Rival of:", buttons("rival-of", offers, this.draft.rivalOf, toggle));
   }
 
   /**

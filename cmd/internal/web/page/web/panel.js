@@ -260,11 +260,12 @@ export class Panel {
     const skip = this.button("link", "Skip to the next deadline", true, (key) => this.commands.run(key, { verb: "skip" }));
     const isOpen = plan.outcome === "open";
     const forms = plan.outcome === "adopted" ? ["Object", "Veto"] : ["Object", "Veto", "Amend"];
-    const replaced = textOf(this.view.run, plan)?.replaces;
+    const { replaces: replaced, rivals } = textOf(this.view.run, plan) ?? {};
     return [
       h("h2", {}, `${name}'s move `, h("span.sub", {}, `on ${plan.title} v${plan.version}`, !isOpen && `, ${plan.result}`)),
       h("p.opts.even", {}, this.moveButton("Consent", "consent"), forms.map(opener)),
       Boolean(replaced) && h("p.replaces", {}, `Replaces ${replaced}`),
+      Boolean(rivals) && h("p.replaces", {}, `Rival of ${rivals}`),
       h("p.opts.apart", {}, propose, skip), // above the rows that an update can add or remove
       isOpen && row(this.moveButton("Call the vote", "call"), h("span.sub", {}, "closes it as the votes stand")),
       this.plansRow(),

@@ -7641,7 +7641,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @param {() => void} onchange
      */
     constructor(draft, choices, onchange) {
-      this.draft = { edits: [], newTerm: "", newValue: "", citing: [], replaces: [], inherited: [], ...draft };
+      this.draft = { edits: [], newTerm: "", newValue: "", citing: [], replaces: [], rivalOf: [], inherited: [], ...draft };
       this.choices = choices;
       this.onchange = onchange;
     }
@@ -7693,7 +7693,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
      * @returns {Command}
      */
     command(capital) {
-      const { verb, plan, version, citing, replaces } = this.draft;
+      const { verb, plan, version, citing, replaces, rivalOf } = this.draft;
       const { terms, scenarioPlan } = this;
       const flags = [
         ...terms.filter(isSet).map(({ id, text }) => ["set", `${id}=${text.trim()}`]),
@@ -7701,6 +7701,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         ...terms.filter(({ id, given }) => given && citing.includes(id)).map(({ id }) => ["citing", id])
       ];
       if (!scenarioPlan?.replaces) flags.push(...replaces.map((id) => ["replaces", id]));
+      if (!scenarioPlan?.rivalOf) flags.push(...rivalOf.map((id) => ["rival-of", id]));
       if (version) flags.push(["version", String(version)]);
       return { verb, subject: scenarioPlan?.id ?? plan.trim(), flags: [...flags, ["as", capital]] };
     }
@@ -7738,7 +7739,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     rows(run, name) {
       const { verb, plan, version } = this.draft;
       const heading = h("h2", {}, `${name} ${WORDS2[verb].does} `, version ? `${plan} v${version}` : "a plan");
-      if (verb === "propose") return [heading, this.planRows(run), h("div", {}, this.replacesRow(run)), this.termRows()];
+      if (verb === "propose") return [heading, this.planRows(run), h("div", {}, this.replacesRow(run), this.rivalsRow(run)), this.termRows()];
       return [heading, verb === "amend" ? this.termRows() : this.citingRow()];
     }
     /** @param {Run} run */
@@ -7793,6 +7794,15 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const offers = [...ids].sort().map((id) => ({ id, name: id }));
       const toggle = (id) => this.replace(run, toggled(this.draft.replaces, id));
       return offers.length > 0 && row("Replaces:", buttons("replaces", offers, this.draft.replaces, toggle));
+    }
+    /** @param {Run} run */
+    rivalsRow(run) {
+      const given = this.scenarioPlan?.rivalOf;
+      if (given) return row(`Rival of: ${given.join(", ")}`);
+      const open = [...run.plans.keys()].filter((id) => run.plans.get(id)?.at(Infinity)?.outcome === "open");
+      const offers = [.../* @__PURE__ */ new Set([...open, ...this.draft.rivalOf])].sort().map((id) => ({ id, name: id }));
+      const toggle = (id) => this.change({ rivalOf: toggled(this.draft.rivalOf, id) });
+      return offers.length > 0 && row("Rival of:", buttons("rival-of", offers, this.draft.rivalOf, toggle));
     }
     /**
      * replace fills the unedited fields with the terms of the agreements, since a term that is left out would end.
@@ -8081,11 +8091,12 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const skip = this.button("link", "Skip to the next deadline", true, (key) => this.commands.run(key, { verb: "skip" }));
       const isOpen = plan.outcome === "open";
       const forms = plan.outcome === "adopted" ? ["Object", "Veto"] : ["Object", "Veto", "Amend"];
-      const replaced = textOf(this.view.run, plan)?.replaces;
+      const { replaces: replaced, rivals } = textOf(this.view.run, plan) ?? {};
       return [
         h("h2", {}, `${name}'s move `, h("span.sub", {}, `on ${plan.title} v${plan.version}`, !isOpen && `, ${plan.result}`)),
         h("p.opts.even", {}, this.moveButton("Consent", "consent"), forms.map(opener)),
         Boolean(replaced) && h("p.replaces", {}, `Replaces ${replaced}`),
+        Boolean(rivals) && h("p.replaces", {}, `Rival of ${rivals}`),
         h("p.opts.apart", {}, propose, skip),
         // above the rows that an update can add or remove
         isOpen && row(this.moveButton("Call the vote", "call"), h("span.sub", {}, "closes it as the votes stand")),
