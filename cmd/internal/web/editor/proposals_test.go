@@ -190,7 +190,8 @@ func TestChoosingRivalsChangesNoOtherRivalry(t *testing.T) {
 			}
 			text = answer["text"].(string)
 			after := parsed(t, []byte(text))
-			if !slices.Equal(after.Rivals("truce"), want) || slices.Contains(after.Rivals("large"), "short") != slices.Contains(before.Rivals("large"), "short") {
+			keepsOthers := slices.Contains(after.Rivals("large"), "short") == slices.Contains(before.Rivals("large"), "short")
+			if !slices.Equal(after.Rivals("truce"), want) || !keepsOthers {
 				t.Fatalf("want only the rivals of truce to change, to %v:\n%s", want, text)
 			}
 		}

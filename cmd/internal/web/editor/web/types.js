@@ -35,7 +35,8 @@
  *   newPlan?: boolean, title?: string, rivals?: string[]}} Gesture
  * @typedef {{line: number, verb: string, isFault?: boolean, nodes: string[], plan?: string, set?: Record<string, string>, atWord: string,
  *   forWord: string, isUntil?: boolean, at?: number, isOneWay?: boolean, ender?: number, latestEnd?: number, verbs: string[],
- *   dropped?: string[], citing?: string[], rivals?: string[], reaction?: {afterWord: string, verb?: string}, locked: Record<string, string | undefined>}} Handle
+ *   dropped?: string[], citing?: string[], rivals?: string[], reaction?: {afterWord: string, verb?: string},
+ *   locked: Record<string, string | undefined>}} Handle
  * @typedef {{stage: string, line: number, members: string[], rule: string, window: string, silence: string, says: string, locked?: string,
  *   vetoes?: string[], isFixed?: boolean}} Vote
  * @typedef {{id: string, name: string}} Named
