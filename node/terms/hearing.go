@@ -45,6 +45,17 @@ func (s *State) unheardHolders(p *plan) (ids []string) {
 	return ids
 }
 
+// LapsesWithout reports whether an open plan cannot pass its stage at the deadline unless a capital with a veto answers.
+func (s *State) LapsesWithout(plan, capital string) bool {
+	p, i := s.findVoter(plan, capital)
+	if i < 0 || p.Closes == 0 {
+		return false
+	}
+	atDeadline := *p
+	atDeadline.closing = ClosedByWindow
+	return s.mustAnswer(&atDeadline, i) && p.ballot.Vetoes(i)
+}
+
 // hearStage notes who has had its say in a stage that passes.
 func (s *State) hearStage(p *plan) {
 	for _, id := range p.Unheard {

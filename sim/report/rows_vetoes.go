@@ -20,6 +20,7 @@ func (t *teller) vetoRemarks(m *terms.Move, events []terms.Event) (all []rows.Ef
 	case wording.MakesText(m):
 		remarks = wording.Grouped(t.Book.EvadedVetoes(m.Plan), wording.VetoerOf, func(x account.PastVeto, who []string) string {
 			mayVeto, isNeeded := t.Book.VetoPower(m.Plan, x.Capital)
+			isNeeded = isNeeded || t.state.LapsesWithout(m.Plan, x.Capital)
 			they, _ := t.Pronouns(who)
 			return t.PastVeto(x, who) + terse.Only(mayVeto && !isNeeded, "; to block this version, "+they+" must veto again")
 		})

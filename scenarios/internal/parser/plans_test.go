@@ -168,3 +168,25 @@ script:
 		t.Errorf("got the warnings %s", got)
 	}
 }
+
+func TestRivals(t *testing.T) {
+	const head = "format: 2\ncapitals: [a, b]\nprocedures: {one: {rule: majority}, two: {rule: unanimous}}\n"
+	for rest, want := range map[string]string{
+		"plans: {x: {procedure: one, rival_of: [y, z, y]}, y: {based_on: x}, z: {based_on: x}}":                          "[y z][z][y]",
+		"script: [{propose: x, procedure: one, by: a}, {propose: y, procedure: one, rival_of: x, terms: {n: 1}, by: a}]": "[][x]",
+		"plans: {x: {procedure: one, rival_of: y}, y: {procedure: two}}":                                                 "must have the same procedure",
+		"plans: {x: {procedure: one, rival_of: nobody}}":                                                                 `unknown plan "nobody"`,
+	} {
+		got := ""
+		if s, err := scenarios.Parse("-", []byte(head+rest)); err != nil {
+			got = err.Error()
+		} else {
+			for _, p := range s.Plans {
+				got += fmt.Sprint(p.Draft.RivalOf)
+			}
+		}
+		if !strings.Contains(got, want) {
+			t.Errorf("%s: got %s, want %s", rest, got, want)
+		}
+	}
+}

@@ -290,3 +290,15 @@ func TestAValueThatReturnsInAStageWithoutItsVetoerIsPointedOut(t *testing.T) {
 		t.Errorf("want a remark without the advice to veto again:\n%s", out)
 	}
 }
+
+func TestNoAdviceToVetoAgainIfSilenceBlocks(t *testing.T) {
+	const steps = vetoZone + "withdraw: truce, by: oslo; propose: truce, by: oslo"
+	for window, want := range map[string]bool{"5d": true, "day 5": false} {
+		run := playTruce(t, "rule: {yes: 2}, veto: [rome], window: "+window, steps)
+		record := slices.DeleteFunc(run.Report.Record, func(e terms.Entry) bool { return e.Move.Verb == terms.VerbClock })
+		got := report.Answer(wording.WordsForCommands(record[0].Move.Charter), "ANSWER:", record, reporttest.WideRows)
+		if !strings.Contains(got, "Rome vetoed truce v1") || strings.Contains(got, "must veto again") != want {
+			t.Errorf("window %s: want the advice: %t, in\n%s", window, want, got)
+		}
+	}
+}
