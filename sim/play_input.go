@@ -108,7 +108,7 @@ func UnsupportedFault(f *model.Fault, on Backend) (what, why string) {
 	case f.Kind == model.FaultPause && runtime.GOOS == "windows":
 		return `"pause"`, "Windows has no signal that pauses a process"
 	case f.Kind == model.FaultSnapshot:
-		return `"snapshot"`, "a real node compacts its log only by itself"
+		return `"snapshot"`, "a real node keeps its recent entries after a snapshot, so no other node would need one"
 	case f.Jitter > 0:
 		return `a range under "by"`, "a real node delays all messages on a link alike"
 	case f.LosesEntries:
