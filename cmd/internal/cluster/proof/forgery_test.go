@@ -181,7 +181,10 @@ func (c *conference) write(log []signed) []byte {
 			info.Version = max(info.Version, 5)
 		}
 		if bytes.HasPrefix(b, []byte("parley submission 7\n")) {
-			info.Version = 6
+			info.Version = max(info.Version, 6)
+		}
+		if bytes.HasPrefix(b, []byte("parley submission 9\n")) {
+			info.Version = 8
 		}
 	}
 	sum := state.Hash()

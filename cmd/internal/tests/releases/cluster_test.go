@@ -56,7 +56,11 @@ func clusterOf(u user) *cluster {
 		hosts += fmt.Sprintf("%s 127.0.0.1 raft=%s api=%s\n", id, freePort(t), freePort(t))
 	}
 	check(t, os.WriteFile(filepath.Join(c.folder, "hosts"), []byte(hosts), 0o600))
-	c.do("init talks.yaml --hosts hosts -o talks")
+	command := "init talks.yaml --hosts hosts -o talks"
+	if strings.Contains(c.do("init --help"), "--share-unlisted") { // releases with this flag refuse the file without it
+		command += " --share-unlisted"
+	}
+	c.do(command)
 	t.Cleanup(func() {
 		for id := range c.nodes {
 			c.stop(id, os.Kill)

@@ -15,6 +15,9 @@ import (
 // withFormatLines returns a release with a copy of its scenario files, in which each names the format that it had.
 // It also checks what the present program does with those that lack the line.
 func withFormatLines(t *testing.T, release, present version) version {
+	if _, err := os.Stat(filepath.Join(release.source, "scenarios/model/origin.go")); err == nil {
+		return release // from 0.21.0 on, a file without the line has format 2
+	}
 	library := os.DirFS(filepath.Join(release.source, "scenarios"))
 	release.source = t.TempDir()
 	copied := filepath.Join(release.source, "scenarios")
