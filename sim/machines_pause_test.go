@@ -205,3 +205,12 @@ func TestAPauseMeetsAMoveUnderWay(t *testing.T) {
 		checkExpectations(t, "format: 2\ncapitals: "+x[0]+"\n"+top+steps+"\nexpect: [{plan: truce, outcome: "+x[2]+"}]\n")
 	}
 }
+
+func TestATransferIsUnderWayOnlyIfTheScriptDoesNotWait(t *testing.T) {
+	for settle, want := range map[string]bool{"true": false, "false": true} {
+		r := playText(t, "format: 2\ncapitals: [a, b, c]\nscript: [{at: 2s, chair: b, settle: "+settle+"}, {at: 2s, pause: b}]")
+		if got := slices.ContainsFunc(r.Timeline, func(it sim.Item) bool { return it.UnderWay }); got != want {
+			t.Errorf("settle: %s: a transfer is under way: %t", settle, got)
+		}
+	}
+}

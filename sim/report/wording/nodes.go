@@ -61,6 +61,11 @@ func LabelOfNode(it *sim.Item) string {
 	return "takes a snapshot"
 }
 
+// TransferBegins words a step "chair" whose election is still under way. Another item says who wins that.
+func (w Words) TransferBegins(it *sim.Item) string {
+	return "a transfer of the leadership to " + w.WhoseAmid(it.Fault.Capitals[0]) + " node begins"
+}
+
 func (w Words) read(it *sim.Item) string {
 	r := it.Read
 	subject := "linearizable"
