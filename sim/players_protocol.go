@@ -82,6 +82,7 @@ type planContent struct {
 	Lasts any            `json:"lasts"` // how long its agreement lasts, as in a scenario file; null: it has no end
 
 	Replaces []string `json:"replaces,omitempty"` // the ids of the agreements that it would end
+	RivalOf  []string `json:"rival_of,omitempty"` // the ids of the rivals that it names
 }
 
 // helloTest is one test of a red line or a need, such as "watch in joint". If Op is "set" or
@@ -154,7 +155,7 @@ func (pl *players) helloFor(c *capital) *programHello {
 	}
 	for i := range s.Plans {
 		p := &s.Plans[i]
-		h.Plans = append(h.Plans, planContent{p.ID, p.Draft.Title, FileText(p.Draft.Terms), lastsFor(&p.Draft, s.Charter.Zone), p.Draft.Replaces})
+		h.Plans = append(h.Plans, planContent{p.ID, p.Draft.Title, FileText(p.Draft.Terms), lastsFor(&p.Draft, s.Charter.Zone), p.Draft.Replaces, p.Draft.RivalOf})
 	}
 	party := c.program.party
 	h.helloBriefing = briefingFor(s, party)
@@ -238,7 +239,7 @@ func (pl *players) viewFor(c *capital, s *terms.State) *programView {
 		Plans: []viewPlan{}, Pledges: s.Pledges(), Heard: []viewMove{}}
 	for _, p := range s.Plans() {
 		draft := s.Draft(p.ID)
-		content := planContent{p.ID, p.Title, FileText(p.Terms), lastsFor(draft, pl.scenario.Charter.Zone), draft.Replaces}
+		content := planContent{p.ID, p.Title, FileText(p.Terms), lastsFor(draft, pl.scenario.Charter.Zone), draft.Replaces, draft.RivalOf}
 		plan := viewPlan{planContent: content, Version: p.Version, Outcome: p.Outcome, Stage: p.Stage,
 			Proposer: p.Proposer, Tally: p.Tally, Vetoes: append([]terms.VetoView{}, p.Vetoes...), Because: p.Because,
 			Asked: s.IsAsked(p.ID, c.id), MayVeto: s.MayVeto(p.ID, c.id), Agreement: agreementFor(p.Agreement)}

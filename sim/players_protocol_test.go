@@ -32,7 +32,7 @@ terms:
   guards: {set: [a, b]}
 procedure: {members: [a, b], rule: unanimous, window: 2d}
 plans:
-  truce: {terms: {length: 3d}, starts: 1d, lasts: %s}
+  truce: {terms: {length: 3d}, starts: 1d, rival_of: other, lasts: %s}
   other: {terms: {force: un, troops: 5, guards: [a]}}
 script:
   - {at: 0h, propose: truce, by: a}
@@ -40,7 +40,10 @@ script:
 `
 
 // heardPlan is what these tests read of a plan in a line to a program.
-type heardPlan struct{ Lasts, Agreement json.RawMessage }
+type heardPlan struct {
+	Lasts, Agreement json.RawMessage
+	RivalOf          []string `json:"rival_of"`
+}
 
 // listen plays listenerTalks, and returns the truce as the greeting and each view had it.
 func listen(t *testing.T, lasts string) (r *sim.Report, heard []heardPlan) {
@@ -99,6 +102,15 @@ func TestAProgramSeesLastsAsInAFile(t *testing.T) {
 				t.Errorf("in a file, %s means %+v, want %+v", want, again, first)
 			}
 		})
+	}
+}
+
+func TestAProgramSeesRivals(t *testing.T) {
+	_, heard := listen(t, "length")
+	for i, plan := range heard {
+		if !slices.Equal(plan.RivalOf, []string{"other"}) {
+			t.Errorf("line %d has the rivals %q, want other", i+1, plan.RivalOf)
+		}
 	}
 }
 

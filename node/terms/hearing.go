@@ -7,7 +7,7 @@ import "slices"
 // hearing is what a plan remembers for that. It is zero before edition 8. Clones share the lists.
 type hearing struct {
 	Vetoers []string // who has vetoed any version of the plan, also in an earlier proposal
-	Unheard []string // those of them that have neither answered the present text nor had a full window for it
+	Unheard []string // those of them that have had no say on the present text: see [plan.hearVoter]
 	Cut     bool     // an amendment has changed the text, and the stage has kept its deadline
 }
 
@@ -15,6 +15,14 @@ type hearing struct {
 func (h *hearing) hear(id string) {
 	if slices.Contains(h.Unheard, id) {
 		h.Unheard = without(h.Unheard, id)
+	}
+}
+
+// hearVoter notes that the i-th voter has had its say, with this position. Where it cannot veto, only a consent
+// or an abstention counts: an objection or silence there leaves open whether it would veto.
+func (p *plan) hearVoter(i int, position Position) {
+	if id := p.ballot.voters[i].ID; slices.Contains(p.Unheard, id) && (position == Consent || position == Abstain || p.ballot.Vetoes(i)) {
+		p.hear(id)
 	}
 }
 
@@ -60,7 +68,7 @@ func (s *State) LapsesWithout(plan, capital string) bool {
 func (s *State) hearStage(p *plan) {
 	for _, id := range p.Unheard {
 		if i := p.voterIndex(id); i >= 0 && !s.isAway(id) && !s.mustAnswer(p, i) {
-			p.hear(id)
+			p.hearVoter(i, p.position(i))
 		}
 	}
 }

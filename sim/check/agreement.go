@@ -39,8 +39,7 @@ func (a *agreement) hasEnd() bool { return a.Until != 0 || a.endPassed }
 
 func (a *agreement) binds(capital string) bool { return slices.Contains(a.Bound, capital) }
 
-// createAgreement creates the agreement of an adopted plan. It is in force at once if its start has
-// come, and everything that it requires holds.
+// createAgreement creates the agreement of an adopted plan.
 func (w *world) createAgreement(p *plan) {
 	a := &agreement{answers: map[string]terms.Position{}, named: map[string]terms.Moment{}, delays: map[string]terms.Delay{},
 		violated: map[string]int{}}
@@ -60,7 +59,11 @@ func (w *world) createAgreement(p *plan) {
 	if !slices.ContainsFunc(p.lifetimes(), func(l terms.Lifetime) bool { return l.For.At == 0 }) {
 		a.Until = w.lastEnd(p)
 	}
-	if a.Starts == 0 && w.allHold(p.draft.Requires, p, w.metConditions(), nil) {
+}
+
+// tryToEnter puts a new agreement into force if its start has come, and everything that it requires holds.
+func (w *world) tryToEnter(p *plan) {
+	if p.agreement.Starts == 0 && w.allHold(p.draft.Requires, p, w.metConditions(), nil) {
 		w.enter(p)
 	}
 }

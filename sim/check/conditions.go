@@ -30,9 +30,13 @@ func (w *world) metConditions() counting {
 	losers := map[*plan]bool{}
 	for {
 		counts, adopted := w.metWithout(losers)
+		if len(counts) == 0 {
+			return counts
+		}
 		before := len(losers)
-		for p := range adopted {
-			if len(counts) > 0 && w.winnerOver(p, counts) != nil {
+		_, beaten := w.contest(counts)
+		for _, p := range beaten {
+			if adopted[p] != "" {
 				losers[p] = true
 			}
 		}

@@ -482,6 +482,8 @@ func (g *generator) move(c *terms.Charter, w *world) terms.Move {
 	case g.easy && open >= 0 && g.chance(80):
 		p = w.plans[open]
 		m.Verb, m.Plan, m.Version, m.Capital = terms.VerbConsent, p.ID, 0, g.pickOne(w.vote(p, nil).tally().Absent)
+	case p != nil && p.Outcome == terms.Open && len(w.vote(p, nil).tally().Object) > 0 && g.chance(10):
+		m.Verb, m.Capital = terms.VerbLift, g.pickOne(w.vote(p, nil).tally().Object)
 	case p != nil && p.Outcome == terms.Open && g.chance(50):
 		m.Verb = terms.VerbConsent
 		if absent := w.vote(p, nil).tally().Absent; len(absent) > 0 {

@@ -1,7 +1,6 @@
 package check
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -140,12 +139,29 @@ func (w *world) count(p *plan, counts counting) {
 		w.decide(p, v.outcome(), v)
 	case p.lacksAnswer(v):
 		w.decide(p, terms.Lapsed, v)
+	default:
+		w.pass(p, v, counts)
+	}
+}
+
+// pass lets a plan pass its stage. All plans that win against rivals now are adopted before that.
+func (w *world) pass(p *plan, v *vote, counts counting) {
+	adopted, _ := w.contest(counts)
+	for _, winner := range adopted {
+		w.adopt(winner, counts)
+	}
+	switch {
+	case p.Outcome != terms.Open:
 	case p.isInLastStage():
-		w.adopt(cmp.Or(w.winnerOver(p, counts), p), counts)
+		w.adopt(p, counts)
+		adopted = append(adopted, p)
 	default:
 		p.remember(v)
 		w.hearVoters(p, v)
 		w.openStage(p, p.stage+1)
+	}
+	for _, q := range adopted {
+		w.tryToEnter(q)
 	}
 }
 

@@ -33,7 +33,9 @@ func (p *plan) lacksAnswer(v *vote) bool {
 // hearVoters notes who has had its say in a stage that passes.
 func (w *world) hearVoters(p *plan, v *vote) {
 	for _, c := range v.asked {
-		if !w.isAway(c) && (v.position(c) != terms.Absent || !w.needsAnswerOf(p, c)) {
+		letsItPass := v.position(c) == terms.Consent || v.position(c) == terms.Abstain
+		couldVeto := v.holdsVeto(c) && (v.position(c) == terms.Object || !w.needsAnswerOf(p, c))
+		if !w.isAway(c) && (letsItPass || couldVeto) {
 			p.hear(c)
 		}
 	}
@@ -56,7 +58,7 @@ func (w *world) hasLeftVetoerBehind(p *plan) bool {
 }
 
 // extendsOverHolder reports whether a vote on an extension lacks the answer of a bound capital with a veto. It needs
-// none if the agreement renews itself, or binds the capital although that has neither consented nor vetoed.
+// none if the capital is away, or the agreement renews itself, or binds the capital although that has neither consented nor vetoed.
 func (w *world) extendsOverHolder(p *plan, v *vote) bool {
 	if b := p.draft.ExtendedBy; !w.hearsVetoers() || b != nil && b.Silence == terms.SilenceConsent {
 		return false
@@ -64,6 +66,6 @@ func (w *world) extendsOverHolder(p *plan, v *vote) bool {
 	return slices.ContainsFunc(v.asked, func(c string) bool {
 		_, hasVetoed := p.heardOn[c]
 		isBystander := len(p.procedure.Binds) > 0 && !p.consented[c] && !hasVetoed
-		return p.agreement.binds(c) && !isBystander && v.position(c) == terms.Absent && v.holdsVeto(c)
+		return p.agreement.binds(c) && !w.isAway(c) && !isBystander && v.position(c) == terms.Absent && v.holdsVeto(c)
 	})
 }

@@ -10,12 +10,18 @@ import (
 // without callers, if those who ask would win the stage against all others.
 func (w *world) extendVote(p *plan, m *terms.Move) (accepted bool) {
 	asked, others := terms.Moment{After: m.For, At: m.Until}, []string(nil)
-	if p.MoreTime != nil && (asked == terms.Moment{} || asked == p.MoreTime.For) {
+	isBare := asked == terms.Moment{}
+	if p.MoreTime != nil && (isBare || w.endOf(asked, p.Closes) == w.endOf(p.MoreTime.For, p.Closes)) {
 		asked, others = p.MoreTime.For, p.MoreTime.Consent
 	}
 	v := w.stageVote(p, p.stage)
 	if callers := p.procedure.Callers; len(callers) > 0 {
 		v = &vote{world: w, rule: &terms.Rule{Kind: terms.RuleUnanimous}, members: callers, asked: callers}
+	}
+	repeatsGranted := others == nil && p.gotTime != nil && (isBare || w.endOf(asked, p.closedBefore) == p.Closes)
+	if repeatsGranted && slices.Contains(v.asked, m.Capital) && !slices.Contains(p.gotTime, m.Capital) {
+		p.gotTime = append(p.gotTime, m.Capital)
+		return true
 	}
 	until := w.endOf(asked, p.Closes)
 	if p.Closes == 0 || asked == (terms.Moment{}) || until <= p.Closes || !slices.Contains(v.asked, m.Capital) {
@@ -24,6 +30,7 @@ func (w *world) extendVote(p *plan, m *terms.Move) (accepted bool) {
 	asking := w.capitalsThat(func(c string) bool { return c == m.Capital || slices.Contains(others, c) })
 	v.position = positionsOf(asking, v.asked)
 	if v.wins() {
+		p.gotTime, p.closedBefore = asking, p.Closes
 		p.Closes, p.moved[p.stage], p.MoreTime = until, until, nil
 	} else {
 		p.MoreTime = &terms.Delay{For: asked, Consent: asking}

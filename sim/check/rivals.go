@@ -26,36 +26,41 @@ func (w *world) allowsRival(m *terms.Move) bool {
 	return true
 }
 
-// winnerOver returns the rival to which a plan that passes its last stage now would lose, or nil.
-func (w *world) winnerOver(p *plan, counts counting) *plan {
-	if !slices.ContainsFunc(w.plans, func(q *plan) bool { return areRivals(p, q) }) {
-		return nil
+// contest returns the plans with an open rival that pass their last stage now: those that win, the strongest first, and the others.
+func (w *world) contest(counts counting) (winners, losers []*plan) {
+	isClosed := func(p *plan) bool { return p.Outcome != terms.Open }
+	naming := slices.DeleteFunc(slices.Clone(w.plans), func(p *plan) bool { return isClosed(p) || len(p.draft.RivalOf) == 0 })
+	if len(naming) == 0 {
+		return nil, nil
 	}
-	left := slices.DeleteFunc(slices.Clone(w.plans), func(q *plan) bool {
-		return q.Outcome != terms.Open || !q.isInLastStage() || !q.passes(w.vote(q, counts))
-	})
-	consents := func(q *plan) int { return len(w.vote(q, counts).tally().Consent) }
-	for slices.Contains(left, p) {
-		best := slices.MaxFunc(left, func(a, b *plan) int { return consents(a) - consents(b) }) // of equals, the first
-		if areRivals(best, p) {
-			return best
+	open := slices.DeleteFunc(slices.Clone(w.plans), isClosed)
+	left := slices.DeleteFunc(slices.Clone(open), func(p *plan) bool {
+		candidates := naming
+		if len(p.draft.RivalOf) > 0 {
+			candidates = open
 		}
-		left = slices.DeleteFunc(left, func(q *plan) bool { return q == best || areRivals(q, best) })
+		hasRival := slices.ContainsFunc(candidates, func(q *plan) bool { return areRivals(p, q) })
+		return !hasRival || !p.isInLastStage() || !p.passes(w.vote(p, counts))
+	})
+	consents := map[*plan]int{}
+	for _, p := range left {
+		consents[p] = len(w.vote(p, counts).tally().Consent)
 	}
-	return nil
+	for len(left) > 0 {
+		best := slices.MaxFunc(left, func(a, b *plan) int { return consents[a] - consents[b] }) // of equals, the first
+		winners = append(winners, best)
+		for _, p := range left {
+			if areRivals(p, best) {
+				losers = append(losers, p)
+			}
+		}
+		left = slices.DeleteFunc(left, func(p *plan) bool { return p == best || areRivals(p, best) })
+	}
+	return winners, losers
 }
 
 // adopt adopts a plan, and ends its open rivals. A rival that fails at this deadline anyway keeps that outcome.
-// If a rival loses to a stronger plan, that plan is adopted first.
 func (w *world) adopt(p *plan, counts counting) {
-	for _, q := range w.plans {
-		if q.Outcome != terms.Open || !areRivals(p, q) {
-			continue
-		}
-		if winner := w.winnerOver(q, counts); winner != nil && winner != p {
-			w.adopt(winner, counts)
-		}
-	}
 	w.decide(p, terms.Adopted, w.vote(p, counts))
 	for _, q := range w.plans {
 		if q.Outcome != terms.Open || !areRivals(p, q) {

@@ -40,7 +40,7 @@ func TestRivalsAndVetoers(t *testing.T) {
 
 const passedOver, bothPassed = "a vetoer is passed over", "two rivals pass together"
 
-// rivalTalks is a conference in which a has a veto in the first stage, and can have one in the second.
+// rivalTalks is a conference in which a has a veto in one of two stages, or in all.
 type rivalTalks struct {
 	*pair
 	charter *terms.Charter
@@ -54,6 +54,7 @@ type followed struct {
 	draft    *terms.Draft
 	lasts    bool          // it is adopted, and not over
 	since    terms.Instant // the vote on this text in this stage began
+	mayVeto  bool          // a has a veto in the present stage
 	vetoed   bool          // a has vetoed it
 	hadItsGo bool          // a has answered this text, or had a full window for it
 	consents bool          // a has consented to this text on a condition
@@ -67,10 +68,12 @@ func newRivalTalks(t *testing.T, edition terms.Edition, seed uint64, seen map[st
 	if r.IntN(2) == 0 {
 		procedure.OnAmendment = terms.Stay
 	}
-	for i := range anyOf(r, 1, 1, 2) {
+	stages := anyOf(r, 1, 2)
+	withVeto := r.IntN(stages)
+	for i := range stages {
 		s := terms.Stage{Name: fmt.Sprint("vote", i), Members: vetoCapitals, Rule: terms.Rule{Kind: terms.RuleYes, N: 2},
 			Decides: anyOf(r, terms.WhenWon, terms.AtClose, terms.FailsAtDeadline), Silence: anyOf(r, "", "", "", terms.SilenceConsent)}
-		if i == 0 || r.IntN(2) == 0 {
+		if i == withVeto || r.IntN(2) == 0 {
 			s.Rule = terms.Rule{Kind: terms.RuleAll, Rules: []terms.Rule{s.Rule, {Kind: terms.RuleNoObjectionFrom, Capitals: []string{"a"}}}}
 		}
 		if s.Window = anyOf(r, 0, 2*hour, 2*hour); s.Window == 0 {
@@ -100,14 +103,20 @@ func (x *rivalTalks) draw() terms.Move {
 	case terms.VerbPropose:
 		other := []string{anyOf(r, rivalPlans...)}
 		m.Draft = &terms.Draft{Procedure: "talks", Terms: text, Lasts: 3 * hour, RivalOf: other, Replaces: anyOf(r, nil, nil, nil, other)}
+		if r.IntN(4) == 0 {
+			m.Draft.Requires = []terms.Condition{{Plan: anyOf(r, rivalPlans...), Is: string(terms.Adopted)}}
+		}
 	case terms.VerbAmend:
 		m.Set = text
 	case terms.VerbVeto, terms.VerbLift:
 		m.Capital = "a"
 	case terms.VerbExtend:
 		m.For, m.Version = anyOf(r, hour, hour, 2*hour, 0), anyOf(r, 0, x.state.Version(m.Plan))
+		if r.IntN(4) == 0 {
+			m.For, m.Until = 0, m.Time.Add(anyOf(r, 2*hour, 3*hour))
+		}
 	case terms.VerbConsent:
-		m.If = anyOf(r, nil, nil, &terms.Condition{Plan: anyOf(r, rivalPlans...), Is: string(terms.Adopted)})
+		m.If = anyOf(r, nil, nil, &terms.Condition{Plan: anyOf(r, rivalPlans...), Is: anyOf(r, "adopted", "adopted", "in-force", "open")})
 	case terms.VerbClock:
 		m.Plan, m.Time = "", m.Time.Add(hour)
 	case terms.VerbLeave, terms.VerbReturn:
@@ -144,7 +153,8 @@ func (x *rivalTalks) takeMove(m *terms.Move) {
 	}
 	if m.Capital == "a" && (m.IsAnswer() || m.Verb == terms.VerbLift) {
 		p.vetoed = p.vetoed || m.Verb == terms.VerbVeto
-		p.hadItsGo, p.consents = p.hadItsGo || m.If == nil, m.If != nil
+		onlyObjects := !p.mayVeto && m.Verb == terms.VerbObject
+		p.hadItsGo, p.consents = p.hadItsGo || m.If == nil && !onlyObjects, m.If != nil
 	}
 }
 
@@ -159,7 +169,7 @@ func (x *rivalTalks) takeEvents(events []terms.Event, m *terms.Move) string {
 		}
 		switch p := x.plans[e.Plan]; {
 		case e.Kind == terms.EventStageOpened:
-			p.since = e.Time
+			p.since, p.mayVeto = e.Time, x.stage(e.Stage).Rule.Kind == terms.RuleAll
 		case e.Kind == terms.EventExpired:
 			p.lasts = false
 		case e.Kind == terms.EventStagePassed && x.passesOver(p, &e, m):
@@ -180,13 +190,17 @@ func (x *rivalTalks) takeEvents(events []terms.Event, m *terms.Move) string {
 	return ""
 }
 
+func (x *rivalTalks) stage(name string) terms.Stage {
+	stages := x.charter.Procedures[0].Stages
+	return stages[slices.IndexFunc(stages, func(s terms.Stage) bool { return s.Name == name })]
+}
+
 // passesOver reports whether a stage in which a has a veto has passed without its say, although it has vetoed the plan.
 func (x *rivalTalks) passesOver(p *followed, e *terms.Event, m *terms.Move) bool {
-	procedure := &x.charter.Procedures[0]
-	stage := procedure.Stages[slices.IndexFunc(procedure.Stages, func(s terms.Stage) bool { return s.Name == e.Stage })]
+	procedure, stage := &x.charter.Procedures[0], x.stage(e.Stage)
 	hadWindow := stage.Window > 0 && e.Time.Sub(p.since) >= stage.Window
-	hasPosition := p.consents && slices.Contains(e.Tally.Consent, "a") || slices.Contains(e.Tally.Object, "a")
-	p.hadItsGo = p.hadItsGo || hadWindow || hasPosition
+	hasConsented := (p.consents || hadWindow) && slices.Contains(e.Tally.Consent, "a")
+	p.hadItsGo = p.hadItsGo || hasConsented || p.mayVeto && (hadWindow || slices.Contains(e.Tally.Object, "a"))
 	isRightlyCalled := e.Detail == string(terms.ClosedByCall) && (m.Capital == "a" || len(procedure.Callers) > 0)
 	hasLeft := x.state.HasLeft("a") || m.Verb == terms.VerbReturn && m.Capital == "a"
 	return p.vetoed && stage.Rule.Kind == terms.RuleAll && !p.hadItsGo && !isRightlyCalled && !hasLeft

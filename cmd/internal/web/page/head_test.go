@@ -58,6 +58,17 @@ func TestAnAnswerToALostProposalIsNotToldToStopWaiting(t *testing.T) {
 	}
 }
 
+func TestTheHeadNamesAWinningRivalOnce(t *testing.T) {
+	page := string(renderPage(t, "", play(t, "s.yaml", []byte(`format: 2
+capitals: [north, south, isle]
+procedure: {rule: majority, window: day 5, silence: consent}
+plans: {freeze: {terms: {line: 1}}, cede: {terms: {line: 2}, rival_of: freeze}}
+script: [{propose: freeze, by: north}, {propose: cede, by: south}]`))))
+	if want := `"headline":"Withdrawn. Its rival freeze was adopted.","reason":"Both plans would have passed`; !strings.Contains(page, want) {
+		t.Errorf("the page lacks %s", want)
+	}
+}
+
 func TestTheHeadRemarksOnSeconds(t *testing.T) {
 	const file = `scenario: s
 capitals: [north, south]

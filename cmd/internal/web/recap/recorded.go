@@ -49,8 +49,8 @@ func (c *Conference) Recorded(v *terms.PlanView) Moment {
 	m.Harmless = text.OneLine(c.harmless(p))
 	var reason []string
 	for _, l := range append(c.lead(p), c.faultLead(p)...) {
-		if l.Text != clause { // the headline has it
-			reason = append(reason, l.Text)
+		if rest := strings.TrimPrefix(l.Text, clause); rest != "" { // the headline has the clause
+			reason = append(reason, rest)
 		}
 		if l.Kind != 0 {
 			m.Tells = append(m.Tells, l.Kind)
