@@ -10,7 +10,7 @@ import (
 
 func TestEveryLinkFaultHasARequest(t *testing.T) {
 	for name, faults := range every.LinkFault(t) {
-		if faults.LosesEntries { // sim.Unsupported refuses it
+		if faults.LosesEntries || faults.Jitter > 0 { // sim.Unsupported refuses them
 			continue
 		}
 		list := requests(network.Faults{}, faults)

@@ -23,6 +23,7 @@ func TestMoveNumberWithoutAnswer(t *testing.T) {
 	}))
 	defer server.Close()
 	p := &process{cluster: &cluster{}, capital: c, client: api.NewClient(server.Client(), server.URL)}
+	p.awake.Store(newWakingTime())
 	receipt, err := p.Submit(t.Context(), terms.Move{Verb: terms.VerbSay, Text: "so"}, time.Second)
 	if !errors.Is(err, node.ErrUnknown) || !receipt.MayBeRecorded || receipt.Number != 5 {
 		t.Errorf("got the receipt %+v and the error %v, want a move that may be recorded, with the number 5 and the error %v", receipt, err, node.ErrUnknown)

@@ -1,11 +1,15 @@
-package model
+package outages
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/parley-sim/parley/scenarios/model"
+)
 
 func TestEachFaultThatBreaksHasARepairOfItsTarget(t *testing.T) {
-	for _, kind := range FaultKinds() {
+	for _, kind := range model.FaultKinds() {
 		traits := kind.Traits()
-		if kind.CanLast() != (traits.Effect == Breaks) {
+		if kind.CanLast() != (traits.Effect == model.Breaks) {
 			t.Errorf("%s has the effect %d and the repair %q", kind, traits.Effect, traits.Repair)
 		}
 		repair := traits.Repair
@@ -16,8 +20,8 @@ func TestEachFaultThatBreaksHasARepairOfItsTarget(t *testing.T) {
 }
 
 func TestAnUnknownKindHasNoTraits(t *testing.T) {
-	for _, kind := range []FaultKind{"", "flood"} {
-		if kind.Traits() != (FaultTraits{}) || FaultHeal.Ends(kind) || kind.Ends(FaultChair) || kind.Keys() != nil {
+	for _, kind := range []model.FaultKind{"", "flood"} {
+		if kind.Traits() != (model.FaultTraits{}) || model.FaultHeal.Ends(kind) || kind.Ends(model.FaultChair) || kind.Keys() != nil {
 			t.Errorf("%q has traits", kind)
 		}
 	}
