@@ -155,7 +155,8 @@ func (pl *players) helloFor(c *capital) *programHello {
 	}
 	for i := range s.Plans {
 		p := &s.Plans[i]
-		h.Plans = append(h.Plans, planContent{p.ID, p.Draft.Title, FileText(p.Draft.Terms), lastsFor(&p.Draft, s.Charter.Zone), p.Draft.Replaces, p.Draft.RivalOf})
+		content := planContent{p.ID, p.Draft.Title, FileText(p.Draft.Terms), lastsFor(&p.Draft, s.Charter.Zone), p.Draft.Replaces, p.Draft.RivalOf}
+		h.Plans = append(h.Plans, content)
 	}
 	party := c.program.party
 	h.helloBriefing = briefingFor(s, party)
