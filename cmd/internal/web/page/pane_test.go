@@ -70,7 +70,7 @@ func TestDetailsHaveTheBeginningAndTheEnd(t *testing.T) {
 }
 
 func TestTheHeadSaysThatAVetoedValueWasAdopted(t *testing.T) {
-	run := playUntraced(t, `format: 2
+	run := playUntraced(t, `format: 1
 capitals: [north, south, isle]
 procedure:
   on_amendment: stay
