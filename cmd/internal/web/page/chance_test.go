@@ -41,7 +41,8 @@ func TestThePageSaysPerhapsAfterAnAmendment(t *testing.T) {
 }
 
 func TestEachOutputShowsTheVotesOnAnExtension(t *testing.T) {
-	run := playUntraced(t, southHasAVeto+`  - {at: day 1, consent: truce, by: [south, isle]}
+	oldRules := strings.Replace(southHasAVeto, "format: 2", "format: 1", 1) // today a veto holder must answer an extension
+	run := playUntraced(t, oldRules+`  - {at: day 1, consent: truce, by: [south, isle]}
   - {at: day 2, extend: truce, for: 5d, by: [north, south, isle]}
   - {at: day 3, extend: truce, for: 5d, by: [north, isle]}
   - {at: day 17, say: Done, by: north}
