@@ -69,7 +69,7 @@ func TestWatch(t *testing.T) {
 	}
 	for _, want := range []string{
 		"3 15:00 kyiv>paris {Cut:true LosesEntries:false Held:false Drop:0 Slow:0s Jitter:0s}\n",
-		"4 15:00 london>kyiv {Cut:false LosesEntries:false Held:false Drop:0 Slow:20ms Jitter:0s}\n4 15:00 kyiv>london {Cut:false LosesEntries:false Held:false Drop:0 Slow:20ms}\n",
+		"4 15:00 london>kyiv {Cut:false LosesEntries:false Held:false Drop:0 Slow:20ms Jitter:0s}\n4 15:00 kyiv>london {Cut:false LosesEntries:false Held:false Drop:0 Slow:20ms Jitter:0s}\n",
 		"5 15:00 kyiv>london {Cut:false LosesEntries:false Held:false Drop:0 Slow:0s Jitter:0s}\n",
 		"6 15:00 majority [paris kyiv] record [paris kyiv]\n",
 		"8 15:00 majority [london paris kyiv] record [london paris kyiv]\n",

@@ -175,6 +175,9 @@ func (w Words) requestForTime(o *openVote) string {
 	}
 	request := w.Do(asking, "wants", "want") + " to extend the vote " + longer + "."
 	needed, helpful := o.missingFromRequest()
+	if gone := terse.Filter(needed, w.Book.IsExpelled); len(gone) > 0 {
+		return request + " The request cannot be granted while " + w.Amid(gone) + " " + w.Are(gone) + " expelled."
+	}
 	var lacks []string
 	if len(needed) > 0 {
 		lacks = append(lacks, w.Amid(needed))
