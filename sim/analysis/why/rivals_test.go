@@ -37,3 +37,19 @@ script: [{propose: truce, terms: {zone: wide}, by: a}, {veto: truce, by: b}]
 		t.Errorf("got the error %v", err)
 	}
 }
+
+func TestTheDeadlineOfARivalIsNotThePlansOwn(t *testing.T) {
+	const text = `format: 2
+capitals: [north, south, isle]
+procedure: {rule: majority, veto: [isle], window: 5d}
+plans: {cede: {}, freeze: {rival_of: cede}}
+script:
+  - {at: day 1, propose: freeze, by: [north, south]}
+  - {at: day 4, propose: cede, by: south}
+  - {at: day 7, consent: cede, by: [north, isle]}
+`
+	got := strings.Join(strings.Fields(printed(t, text, explained(t, text, why.Options{}))), " ")
+	if !strings.Contains(got, "after the vote") || strings.Contains(got, "past the") {
+		t.Errorf("the consents came before the deadline of cede: %s", got)
+	}
+}

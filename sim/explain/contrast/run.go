@@ -55,7 +55,12 @@ func read(r *sim.Report) *run {
 		if e.Move.Verb == terms.VerbClock {
 			before = e.Result.Events
 		}
-		x.deadlines = append(x.deadlines, before...)
+		for _, event := range before {
+			endsForRival := event.Kind == terms.EventDecided && event.Detail == string(terms.Withdrawn) // the deadline was the rival's
+			if !endsForRival {
+				x.deadlines = append(x.deadlines, event)
+			}
+		}
 	}
 	versions := map[string]int{}
 	var events []terms.Event

@@ -58,14 +58,14 @@ script:
 func TestAnAmendmentSaysThatItClearsARequestForTime(t *testing.T) {
 	const cleared = "the request for a longer vote is cleared"
 	for askers, want := range map[string]bool{"north": true, "[north, south]": false} { // two are enough to move the deadline
-		got := reporttest.Unwrapped(t, reporttest.RunOfText(t, `format: 2
+		_, got := reporttest.ReportOf(t, `format: 2
 capitals: [north, south, isle]
 procedure: {rule: majority, window: 5d}
 script:
   - {at: day 1, propose: truce, terms: {zone: wide}, by: north}
   - {at: day 2, extend: truce, for: 3d, by: `+askers+`}
   - {at: day 3, amend: truce, set: {zone: narrow}, by: isle}
-`, sim.Direct))
+`)
 		if strings.Contains(got, cleared) != want {
 			t.Errorf("after a request by %s: %s", askers, got)
 		}

@@ -14,7 +14,7 @@ import (
 // notIDs lists the strings that are text or keywords, or that the sender is shown as free text.
 var notIDs = strings.Fields(`Title Titles Name Text Brief Unit Stage Is Incident Conference History File Address Rule.Of
 	Scenario.ID Basis AsOf Program Outcome Reason Words Detail Comment ConditionalView.If Played.Written Failed Why
-	Seating.Seats`)
+	Seating.Seats Read.Result`)
 
 // notInAVersion lists what Scenario.For leaves out.
 var notInAVersion = strings.Fields(`Scenario.Script Scenario.Expect Scenario.Warnings Scenario.Added Scenario.Unread
