@@ -53,6 +53,7 @@ func (n *Node) send(ctx context.Context, to string, body []byte) ([]byte, error)
 	switch {
 	case err == nil:
 		n.silent.Delete(to)
+		n.heard.Store(to, time.Now())
 	case n.cfg.CompareInterval == 0: // without comparisons, nothing would show that a link works again
 	case !errors.Is(ctx.Err(), context.Canceled):
 		n.silent.Store(to, true)
@@ -67,7 +68,8 @@ func (n *Node) isSilent(capital string) bool {
 }
 
 // relays returns the other capitals, the silent ones last. Each of these costs an AttemptTimeout, and
-// after three of them the leader would refuse a move for its time.
+// after three of them the leader would refuse a move for its time. A slow relay can seem silent, so of these
+// the one that has answered last comes first.
 func (n *Node) relays() []string {
 	var answering, silent []string
 	for _, id := range n.cfg.Links.Peers() {
@@ -77,5 +79,11 @@ func (n *Node) relays() []string {
 			answering = append(answering, id)
 		}
 	}
+	heard := func(id string) time.Time {
+		at, _ := n.heard.Load(id)
+		t, _ := at.(time.Time)
+		return t
+	}
+	slices.SortStableFunc(silent, func(a, b string) int { return heard(b).Compare(heard(a)) })
 	return slices.Concat(answering, silent)
 }

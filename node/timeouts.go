@@ -41,6 +41,39 @@ func (n *Node) adjustTimeouts(r *raft.Raft, e *RaftEvent) {
 	n.setTimeouts(r, heartbeat, election)
 }
 
+// yieldFactor is how many times longer than usual a node waits before it stands again: see yieldAfterFailure.
+const yieldFactor = 5
+
+// yieldAfterFailure gives the other nodes time to win an election, if this one has stepped down without a commit.
+// Behind a slow link, it could otherwise win again and again, and lose its lease each time. Simulated nodes keep
+// Raft's own timing.
+func (w *watch) yieldAfterFailure(r *raft.Raft, e *RaftEvent) {
+	n := w.node
+	if n.cfg.CompareInterval == 0 {
+		return
+	}
+	hasWaited := e.State == raft.Candidate.String() || e.Leader != ""
+	switch {
+	case w.isYielding && hasWaited:
+		w.isYielding = false
+		n.setTimeouts(r, n.cfg.HeartbeatTimeout, n.cfg.ElectionTimeout)
+	case e.State == raft.Follower.String() && w.ledIn != 0 && !n.hasCommittedIn(r, w.ledIn):
+		w.isYielding = true
+		n.setTimeouts(r, yieldFactor*n.cfg.HeartbeatTimeout, yieldFactor*n.cfg.ElectionTimeout)
+	}
+	if e.State == raft.Leader.String() {
+		w.ledIn = e.RaftTerm
+	} else if e.Kind == EventState {
+		w.ledIn = 0
+	}
+}
+
+// hasCommittedIn reports whether this node knows of a committed entry of a Raft term, or of a later one.
+func (n *Node) hasCommittedIn(r *raft.Raft, term uint64) bool {
+	var last raft.Log
+	return n.stores.Log.GetLog(r.CommitIndex(), &last) == nil && last.Term >= term
+}
+
 // setTimeouts changes the timeouts of a running Raft.
 func (n *Node) setTimeouts(r *raft.Raft, heartbeat, election time.Duration) {
 	c := r.ReloadableConfig()

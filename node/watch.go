@@ -40,6 +40,10 @@ type watch struct {
 	muted bool       // true after a crash; then Config.Observe is not called
 
 	pending pendingRequests // requests that end when the leader changes
+
+	// Used only on the goroutine of run: see yieldAfterFailure.
+	ledIn      uint64 // the Raft term in which this node leads; 0 if it does not
+	isYielding bool   // it waits longer than usual before it stands for election
 }
 
 // pendingRequests has the requests of the kinds "read" and "number" that wait for the leader's
@@ -150,6 +154,7 @@ func (w *watch) handle(o raft.Observation) {
 	if e.Kind == EventLeader {
 		w.pending.leaderChanged(e.Leader)
 	}
+	w.yieldAfterFailure(o.Raft, &e)
 	w.node.adjustTimeouts(o.Raft, &e)
 	if e.State == raft.Leader.String() {
 		w.node.watchTransfer(o.Raft)
