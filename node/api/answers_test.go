@@ -65,7 +65,7 @@ func TestEveryDocumentedAnswer(t *testing.T) {
 		return newServer(f, withDefaults(o))
 	}
 	bodies := map[string]string{"/v1/moves": `{"verb":"consent","plan":"peace"}`, "/v1/leader": `{"to":"london"}`,
-		"/v1/chaos": `{"do":"cut","to":["london"]}`, "/v1/snapshot": ""}
+		"/v1/chaos": `{"do":"cut","to":["london"]}`, "/v1/snapshot": "", "/v1/waiting": `{"verb":"veto","plan":"peace"}`}
 	const js = "application/json"
 	unavailable := func(f *fake, _ *Options) {
 		f.readErr, f.commandErr, f.stats.Broken = node.ErrUnavailable, node.ErrClosed, true

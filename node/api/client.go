@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"net/http/httptrace"
 	"net/url"
@@ -68,7 +69,7 @@ func backOff(ctx context.Context, tries int) error {
 const maxAnswerBytes = 256 << 20
 
 // begin sends a request and returns the answer, whose Body the caller must close. If the status is
-// not 2xx, begin returns an error. The parameter "header" is not used if the request has a body.
+// not 2xx, begin returns an error.
 func (c *Client) begin(ctx context.Context, method, url string, header http.Header, body any) (*http.Response, error) {
 	var content io.Reader
 	if body != nil {
@@ -76,14 +77,15 @@ func (c *Client) begin(ctx context.Context, method, url string, header http.Head
 		if err != nil {
 			return nil, fmt.Errorf("api: cannot encode the request: %w", err)
 		}
-		content, header = bytes.NewReader(b), http.Header{"Content-Type": {"application/json"}}
+		content = bytes.NewReader(b)
 	}
 	q, err := http.NewRequestWithContext(ctx, method, url, content)
 	if err != nil {
 		return nil, fmt.Errorf("api: %w", err)
 	}
-	if header != nil {
-		q.Header = header
+	maps.Copy(q.Header, header)
+	if body != nil {
+		q.Header.Set("Content-Type", "application/json")
 	}
 	answer, err := c.http.Do(q)
 	if err != nil {
@@ -111,8 +113,13 @@ func decodeProblem(status int, r io.Reader) *Problem {
 
 // fetch sends a request to one capital and decodes the JSON of the answer. It ignores unknown
 // fields, because newer versions of Parley may send more fields.
-func fetch[T any](ctx context.Context, c *Client, method, url string, body any) (result T, err error) {
-	answer, err := c.begin(ctx, method, url, nil, body)
+func fetch[T any](ctx context.Context, c *Client, method, url string, body any) (T, error) {
+	return fetchWith[T](ctx, c, method, url, nil, body)
+}
+
+// fetchWith is fetch for a request with headers.
+func fetchWith[T any](ctx context.Context, c *Client, method, url string, header http.Header, body any) (result T, err error) {
+	answer, err := c.begin(ctx, method, url, header, body)
 	if err != nil {
 		return result, err
 	}
@@ -296,29 +303,25 @@ func (c *Client) Backup(ctx context.Context, consistency node.Consistency, to io
 // Any other move that already has a Number may have been sent and recorded before. So for such a
 // move, the error wraps node.ErrNotRecorded only if it also wraps node.ErrWrongNumber.
 func (c *Client) Submit(ctx context.Context, move terms.Move) (MoveAnswer, error) {
-	return c.submit(ctx, move, move.Number != 0)
+	return c.submit(ctx, move, move.Number != 0, nil)
 }
 
 // submit is like Submit, but the parameter "tried" says whether the move may have been sent before.
-func (c *Client) submit(ctx context.Context, move terms.Move, tried bool) (MoveAnswer, error) {
+func (c *Client) submit(ctx context.Context, move terms.Move, tried bool, header http.Header) (MoveAnswer, error) {
 	if err := c.checkCapital(ctx, &move); err != nil {
 		if tried && !errors.Is(err, errOtherCapital) {
 			return mayBeRecorded(move.Number, err)
 		}
 		return notRecorded(err)
 	}
-	request := MoveRequest{Move: move}
-	request.Conference, request.History, request.Capital, request.Signature, request.Vouch = "", "", "", nil, nil // the capital adds these fields
-	if move.Time != 0 {
-		request.Time = &move.Time
-	}
+	request := requestFor(move)
 	var sent atomic.Bool // whether the capital may have received the request; another goroutine sets it
 	traced := httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{WroteHeaders: func() { sent.Store(true) }})
 	target := c.bases[0] + withQuery(ctx, "/v1/moves")
-	answer, err := fetch[MoveAnswer](traced, c, http.MethodPost, target, &request)
+	answer, err := fetchWith[MoveAnswer](traced, c, http.MethodPost, target, header, request)
 	if refusal, ok := errors.AsType[*Problem](err); ok && refusal.Code == CodeNotYours {
 		// The connection may be older than the client's certificate. Then the capital has closed it.
-		answer, err = fetch[MoveAnswer](traced, c, http.MethodPost, target, &request)
+		answer, err = fetchWith[MoveAnswer](traced, c, http.MethodPost, target, header, request)
 	}
 	var p *Problem
 	switch {
@@ -336,6 +339,15 @@ func (c *Client) submit(ctx context.Context, move terms.Move, tried bool) (MoveA
 		return notRecorded(err)
 	}
 	return mayBeRecorded(move.Number, err)
+}
+
+func requestFor(move terms.Move) *MoveRequest {
+	request := &MoveRequest{Move: move}
+	request.Conference, request.History, request.Capital, request.Signature, request.Vouch = "", "", "", nil, nil // the capital adds these fields
+	if move.Time != 0 {
+		request.Time = &move.Time
+	}
+	return request
 }
 
 // notRecorded returns the results of Submit for a move that is not in the record because of err.

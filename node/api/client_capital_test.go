@@ -21,7 +21,7 @@ var waysToSubmit = []submitFunc{
 	(*Client).Submit,
 	(*Client).SubmitUntilKnown,
 	func(c *Client, ctx context.Context, m terms.Move) (MoveAnswer, error) {
-		return c.SubmitGivenAt(ctx, m, time.Now())
+		return c.SubmitGivenAt(ctx, m, time.Now(), time.Now())
 	},
 }
 

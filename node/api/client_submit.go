@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"strconv"
 	"time"
 
 	"github.com/parley-sim/parley/node"
@@ -36,13 +37,18 @@ func (c *Client) NextNumber(ctx context.Context) (uint64, error) {
 //
 // A consent without a Version first gets the one that its capital has seen. So it is refused if the
 // text is amended while it waits. If the outcome is unknown, the answer has that version.
+//
+// If the capital vetoes or objects to a plan through the same node, a yes to that plan that was given
+// earlier and still waits is refused with the code [RefusedCancelled].
 func (c *Client) SubmitUntilKnown(ctx context.Context, move terms.Move) (MoveAnswer, error) {
-	return c.SubmitGivenAt(ctx, move, time.Now())
+	now := time.Now()
+	return c.SubmitGivenAt(ctx, move, now, now)
 }
 
-// SubmitGivenAt is SubmitUntilKnown for a move that a person has given earlier, and that the caller has
-// had to hold back. A consent does not go to a text that its capital has received since then.
-func (c *Client) SubmitGivenAt(ctx context.Context, move terms.Move, began time.Time) (MoveAnswer, error) {
+// SubmitGivenAt is SubmitUntilKnown for a move that a person has given earlier. The time "given" orders it among
+// the capital's other moves. A consent does not go to a text that its capital has received since the
+// caller began to hold it back.
+func (c *Client) SubmitGivenAt(ctx context.Context, move terms.Move, given, began time.Time) (MoveAnswer, error) {
 	answer := MoveAnswer{Outcome: node.Unknown, MayBeRecorded: move.Number != 0, Number: move.Number}
 	assign, tried := move.Number == 0, move.Number != 0
 	lacksVersion := LacksVersion(&move) && !tried // with a number it may be recorded, and then the capital finds its version
@@ -51,6 +57,9 @@ func (c *Client) SubmitGivenAt(ctx context.Context, move terms.Move, began time.
 		err := c.checkCapital(ctx, &move) // first, because the next requests need a quorum
 		if errors.Is(err, errOtherCapital) {
 			return notRecorded(err)
+		}
+		if err == nil && assign && isNo(&move) {
+			c.tellWaiting(ctx, move, given)
 		}
 		if err == nil && lacksVersion && move.Version == 0 && !tried {
 			var waited time.Duration
@@ -67,6 +76,11 @@ func (c *Client) SubmitGivenAt(ctx context.Context, move terms.Move, began time.
 				move.Version = seen.Version
 			}
 		}
+		if assign && canEndNo(&move) { // after the number is known, so that a later no cannot have a lower one
+			if why := c.tellWaiting(ctx, move, given); why != "" {
+				return MoveAnswer{Outcome: node.Refused, Result: cancelled(why)}, nil
+			}
+		}
 		if seen.Refusal != "" {
 			return MoveAnswer{Outcome: node.Refused, Result: unseen(seen.Refusal)}, nil
 		}
@@ -75,7 +89,7 @@ func (c *Client) SubmitGivenAt(ctx context.Context, move terms.Move, began time.
 		}
 		if err == nil {
 			assign = false
-			answer, err = c.submit(ctx, move, tried)
+			answer, err = c.submit(ctx, move, tried, waitedSince(given))
 			tried = tried || answer.MayBeRecorded
 		}
 		if answer.MayBeRecorded {
@@ -104,6 +118,17 @@ func (c *Client) SubmitGivenAt(ctx context.Context, move terms.Move, began time.
 			return answer, fmt.Errorf("%w: %w; in the last attempt: %w", result, pauseErr, err)
 		}
 	}
+}
+
+func waitedSince(given time.Time) http.Header {
+	return http.Header{headerWaited: {strconv.FormatInt(max(0, time.Since(given).Microseconds()), 10) + "us"}}
+}
+
+// tellWaiting tells the client's own node of a move that has not been sent, and returns why it is cancelled, or "".
+// Errors don't matter: releases up to 0.21.0 lack the route, and later ones check the move again when it is sent.
+func (c *Client) tellWaiting(ctx context.Context, move terms.Move, given time.Time) string {
+	a, _ := fetchWith[waitingAnswer](ctx, c, http.MethodPost, c.bases[0]+"/v1/waiting", waitedSince(given), requestFor(move))
+	return a.Cancelled
 }
 
 // versionSeen asks the client's own capital which version a yes goes to that was given a while ago.

@@ -22,14 +22,11 @@ import (
 
 // submit answers POST /v1/moves.
 func (s *server) submit(w http.ResponseWriter, r *request) error {
-	var asked MoveRequest
-	if err := r.readBody(w, &asked); err != nil {
+	asked, given, err := r.readMove(w)
+	if err != nil {
 		return err
 	}
-	if err := checkMove(&asked); err != nil {
-		return err
-	}
-	receipt, err := s.submitPastStandIns(r.Context(), &asked)
+	receipt, err := s.submitInOrder(r.Context(), &asked, given)
 	expulsion := s.expulsion(err)
 	isNotRecorded := errors.Is(err, node.ErrNotRecorded) && !receipt.MayBeRecorded
 	if expulsion != "" && (isNotRecorded || s.isExpelledBefore(r.Context(), receipt.Number)) {
@@ -98,6 +95,21 @@ func (s *server) storageNote() string {
 		return ""
 	}
 	return fmt.Sprintf(". %s could not write to its disk: %s", s.capital.ID(), why)
+}
+
+// readMove reads the move of a request, and when it was given.
+func (r *request) readMove(w http.ResponseWriter) (asked MoveRequest, given givenTime, err error) {
+	text := r.Header.Get(headerWaited)
+	waited, err := time.ParseDuration(cmp.Or(text, "0s"))
+	if err != nil || waited < 0 {
+		return asked, given, problem(http.StatusBadRequest, CodeMalformed, "invalid header %s: %.64q; expected a duration such as 5s",
+			headerWaited, text)
+	}
+	given = givenTime{at: time.Now().Add(-waited), isStated: text != ""}
+	if err := r.readBody(w, &asked); err != nil {
+		return asked, given, err
+	}
+	return asked, given, checkMove(&asked)
 }
 
 // checkMove returns an error for a move that no client can submit over this interface. The node

@@ -108,7 +108,7 @@ func (f *fake) Submit(ctx context.Context, m terms.Move) (node.Receipt, error) {
 	}
 	f.mu.Unlock()
 	r := node.Receipt{Outcome: node.Recorded, Number: m.Number, Result: f.apply(m), Via: []string{f.id}, Attempts: 1}
-	r.Index = f.stats.LastIndex
+	r.Index = f.Stats().LastIndex
 	if r.Result.Code == terms.RefusedNumber {
 		r.Outcome = node.Unknown
 		r.Result = terms.Result{Code: r.Result.Code, Reason: r.Result.Reason}

@@ -96,7 +96,8 @@ func (s *server) handle(rt route, w *response, r *request) (err error) {
 			"your certificate belongs to %s, and this is %s's API: only %s may use %s here. Use %s's API",
 			r.client, me, me, rt.path, r.client)
 	}
-	if rt.path == "/v1/moves" && s.opt.IsOwnCertificate != nil && !s.opt.IsOwnCertificate(r.TLS) {
+	takesMove := rt.path == "/v1/moves" || rt.path == "/v1/waiting"
+	if takesMove && s.opt.IsOwnCertificate != nil && !s.opt.IsOwnCertificate(r.TLS) {
 		w.Header().Set("Connection", "close") // the client may have the new files, and use them for its next connection
 		return problem(http.StatusForbidden, CodeNotYours,
 			"%s's node takes moves only with the certificate in its own directory, and yours is another one. "+

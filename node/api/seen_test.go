@@ -220,7 +220,7 @@ func TestAYesThatItsCallerHeldBack(t *testing.T) {
 	client, _ := serve(t, f, Options{Clock: stoppedClock})
 	consent := terms.Move{Verb: terms.VerbConsent, Plan: "peace"}
 	for _, when := range []string{"unread", "read after it was given"} {
-		if a, err := client.SubmitGivenAt(within(t, testTime), consent, time.Now().Add(-time.Hour)); err != nil || a.Code != terms.RefusedUnseen {
+		if a, err := client.SubmitGivenAt(within(t, testTime), consent, time.Now(), time.Now().Add(-time.Hour)); err != nil || a.Code != terms.RefusedUnseen {
 			t.Errorf("%s: got %+v, %v; want it refused", when, a, err)
 		}
 		_, _ = client.Plan(t.Context(), "peace", node.Local)

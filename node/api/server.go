@@ -23,6 +23,7 @@ type server struct {
 	streams  *requestCounter // the open streams
 	atStart  node.Stats      // with Options.Restarted: the log that the earlier process has left
 	texts    textsSeen       // which versions of the plans the capital has seen
+	order    moveOrder       // when the capital gave its moves
 }
 
 // access says who may use a route.
@@ -49,6 +50,7 @@ func (s *server) routes() []route {
 	wait, read := []string{"wait"}, []string{"consistency", "wait"}
 	list := []route{
 		{method: "POST", path: "/v1/moves", access: thisCapital, handle: s.submit, parameters: wait},
+		{method: "POST", path: "/v1/waiting", access: thisCapital, handle: s.waiting, parameters: []string{}},
 		{method: "GET", path: "/v1/state", access: anyCapital, handle: s.state, parameters: read},
 		{method: "GET", path: "/v1/capitals", access: anyCapital, handle: s.capitals, parameters: read},
 		{method: "GET", path: "/v1/plans", access: anyCapital, handle: s.plans, parameters: read},
@@ -91,6 +93,7 @@ func New(capital Capital, o Options) (all, probes http.Handler) {
 
 func newServer(capital Capital, o Options) *server {
 	s := &server{capital: capital, opt: o, requests: &requestCounter{byClient: map[string]int{}}, streams: &requestCounter{byClient: map[string]int{}}}
+	s.order.since, s.order.nos = time.Now(), map[string]givenNo{}
 	if o.Restarted {
 		s.atStart = capital.Stats()
 	}

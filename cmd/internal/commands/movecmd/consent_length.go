@@ -2,17 +2,15 @@ package movecmd
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node"
-	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/support/child"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
@@ -23,9 +21,11 @@ import (
 const lengthHelp = `If the plan is open, or with --version, the request is only about the vote.
 It is refused if it arrives after the vote has ended.
 
-Without --for, you agree to the duration that was requested. If the requests
-differ, the move is refused, and Parley lists them. In a terminal, it asks
-you to confirm the latest one instead (see "parley help consent").
+Without --for, you agree to the request that your capital's node has when the
+command begins, or else ask for the agreement's own duration. If there is
+neither, or the requests differ, nothing is sent. In a terminal, Parley lists
+differing requests and asks you to confirm the latest one instead (see
+"parley help consent").
 
 `
 
@@ -90,40 +90,46 @@ func confirmLength(ctx context.Context, e *console.Env, c *cli.Context, s *conne
 	return true, nil
 }
 
-// chooseLength writes the requested length into a move that has none, so that the move cannot agree to a later request.
-// It returns a console.Failure if the requests differ. It waits for a leader, because a stale record can lack requests.
-func chooseLength(ctx context.Context, c *cli.Context, s *connect.Session, m *terms.Move) error {
-	var record []terms.Entry
-	take := func(x *terms.Entry) error {
-		record = append(record, *x)
-		return nil
+// chooseLength writes a length into a move that has none, so that the move cannot agree to a later request.
+// It returns a console.Failure if the view does not tell which length is meant.
+func chooseLength(ctx context.Context, c *cli.Context, s *connect.Session, own *api.Client, view *ownView, m *terms.Move) error {
+	if view.err != nil {
+		return view.err
 	}
-	isRetried := func(x terms.Entry) bool { return x.Move.Capital == m.Capital && x.Move.Number == c.Uint64("number") }
-	_ = s.EachMove(ctx, 1, node.Local, take) // a recorded move can be retried without a leader
-	for !slices.ContainsFunc(record, isRetried) {
-		err := s.EachMove(ctx, uint64(len(record))+1, node.Linearizable, take)
-		if err == nil || errors.Is(err, node.ErrExpelled) { // the answer to an expelled capital's move says more
-			break
-		}
-		if !host.Pause(ctx, 200*time.Millisecond) {
+	var record []terms.Entry
+	for from := uint64(1); from > 0; {
+		page, err := own.Record(ctx, from, 0, node.Local)
+		if err != nil {
 			return err
 		}
+		record, from = append(record, page.Entries...), page.Next
 	}
+	isRetried := func(x terms.Entry) bool { return x.Move.Capital == m.Capital && x.Move.Number == c.Uint64("number") }
 	if at := slices.IndexFunc(record, isRetried); at >= 0 {
 		m.For, m.Until = record[at].Move.For, record[at].Move.Until
 		return nil
 	}
-	requests := lengthsAsked(record, m)
-	if len(requests) == 0 {
-		return nil
+	record = record[:min(uint64(len(record)), view.state.Sequence)]
+	refuse := func(format string, args ...any) error {
+		return &console.Failure{Status: sim.StatusFailed, Text: "extend: nothing was sent for " + m.Capital + ", because " + fmt.Sprintf(format, args...)}
 	}
-	last := requests[len(requests)-1]
-	if len(requests) > 1 {
-		return &console.Failure{Status: sim.StatusFailed, Text: fmt.Sprintf(
-			"extend: nothing was sent for %s, because the requests differ:\n%sAdd --for with the duration that you mean. "+
-				"To agree to the latest request, use --for %s", m.Capital, requestsText(s, requests), child.Quote(lengthOf(last).String()))}
+	const addFor = "Add --for with the duration that you mean"
+	length, requests := view.requested(m), lengthsAsked(record, m)
+	_, hasPlan := connect.PlanIn(&view.state, m.Plan)
+	switch {
+	case m.Step == "" && !hasPlan:
+		return refuse("its node has no plan %q\nCheck the plan's name. If it is right, add --for with the duration that you mean", m.Plan)
+	case length == terms.Moment{}:
+		if length.After = view.fixedDuration(record, m, s.Charter.Zone); length.After == 0 {
+			return refuse("its node has no request to agree to, and no fixed duration applies\n%s, such as --for 30d", addFor)
+		}
+	case len(requests) > 1:
+		return refuse("the requests differ:\n%s%s. To agree to the latest request, use --for %s",
+			requestsText(s, requests), addFor, child.Quote(length.String()))
+	case len(requests) == 1 && view.began != 0 && requests[0].Time > view.began:
+		return refuse("this request came after the command began:\n%s%s", requestsText(s, requests), addFor)
 	}
-	m.For, m.Until = last.For, last.Until
+	m.For, m.Until = length.After, length.At
 	return nil
 }
 
@@ -132,9 +138,10 @@ func needsVersionOfVote(s *connect.Session, m *terms.Move) bool {
 	return m.Verb == terms.VerbExtend && m.Step == "" && m.Version == 0 && s.Charter.Rules().ExtendsVotes()
 }
 
-// versionOfVote returns the version of a plan if it is open, and otherwise 0. A request that names it cannot
-// extend the agreement by arriving late. A move that is retried keeps the version that it was recorded with.
-func versionOfVote(ctx context.Context, c *cli.Context, s *connect.Session, m *terms.Move) int {
+// versionOfVote returns the version of a plan if it was open when the command began, and otherwise 0.
+// A request that names it cannot extend the agreement by arriving late.
+// A move that is retried keeps the version that it was recorded with.
+func versionOfVote(ctx context.Context, c *cli.Context, s *connect.Session, view *ownView, m *terms.Move) int {
 	var retried *terms.Move
 	if c.IsSet("number") {
 		_ = s.EachMove(ctx, 1, node.Local, func(x *terms.Entry) error { // if no node answers, the move will say so
@@ -147,7 +154,11 @@ func versionOfVote(ctx context.Context, c *cli.Context, s *connect.Session, m *t
 	if retried != nil {
 		return retried.Version
 	}
-	if plan, found := latestPlan(ctx, s, m.Plan); found && plan.Outcome == terms.Open {
+	plan, found := connect.PlanIn(&view.state, m.Plan)
+	if !found {
+		plan, found = latestPlan(ctx, s, m.Plan)
+	}
+	if found && plan.Outcome == terms.Open {
 		return plan.Version
 	}
 	return 0

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/urfave/cli/v2"
 
@@ -29,7 +30,13 @@ type joint struct {
 	remaining []string    // the capital whose turn it is, and those after it; nil if there is only one
 	confirmed *terms.Move // the move that the user has confirmed for all of them; nil before that
 
-	voteVersion int // of the open plan for which the first has asked more time
+	given   time.Time // when the command began, or the user confirmed it
+	turns   int       // how many capitals have had their turn
+	current *int      // see submitNew; nil until a turn has needed it
+
+	view        ownView      // only for extend
+	length      terms.Moment // of the extension that the first has asked for
+	voteVersion int          // of the open plan for which the first has asked more time
 
 	session    *connect.Session // in which that text was made
 	isRecorded bool             // the move of the present turn is in the record, so it must not be retried
@@ -40,7 +47,7 @@ func (j *joint) makesText() bool { return j.verb == terms.VerbPropose || j.verb 
 // moveAction makes a move for each capital of --as. The exit status is the highest of theirs.
 func moveAction(e *console.Env, verb terms.Verb) cli.ActionFunc {
 	return func(c *cli.Context) error {
-		j := &joint{verb: verb}
+		j := &joint{verb: verb, given: time.Now()}
 		makeMove := connect.AsCapital(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			return makeMove(ctx, e, c, s, j)
 		})
@@ -148,6 +155,12 @@ func checkMakers(c *cli.Context, makers []string) error {
 
 // makeMove reads, submits and reports the move of the session's capital.
 func makeMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, j *joint) (err error) {
+	if j.turns++; j.turns > 1 { // this move has waited for those before it
+		s.HeldSince = j.given
+	}
+	if j.verb == terms.VerbExtend && j.length == (terms.Moment{}) {
+		j.view = readOwnView(ctx, c, s.OwnInterface(), j.given)
+	}
 	move := j.consent
 	if move == nil {
 		if move, err = readMove(ctx, e, c, s); err != nil {
@@ -162,9 +175,12 @@ func makeMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 	}
 	if needsVersionOfVote(s, move) {
 		if j.voteVersion == 0 {
-			j.voteVersion = versionOfVote(ctx, c, s, move)
+			j.voteVersion = versionOfVote(ctx, c, s, &j.view, move)
 		}
 		move.Version = j.voteVersion
+	}
+	if lacksLength(s, move) {
+		move.For, move.Until = j.length.After, j.length.At
 	}
 	if j.confirmed != nil && j.consent == nil {
 		move.Version, move.For, move.Until = j.confirmed.Version, j.confirmed.For, j.confirmed.Until
@@ -174,7 +190,7 @@ func makeMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 			return err
 		}
 		if asked {
-			j.confirmed = move
+			j.confirmed, j.given = move, time.Now()
 			var cancel context.CancelFunc // the time in which she has read does not count for --wait
 			ctx, cancel = context.WithTimeout(c.Context, c.Duration("wait"))
 			defer cancel()
@@ -183,10 +199,11 @@ func makeMove(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Se
 	if isShown := j.confirmed != nil || j.consent != nil || console.IsFromPage(); isShown {
 		noteShown(ctx, s, move)
 	}
-	answer, err := Submit(ctx, e, c, s, move)
+	answer, err := j.submit(ctx, e, c, s, move)
 	if err != nil {
 		return err
 	}
+	j.length = lengthOf(move)
 	j.isRecorded = answer.Outcome == node.Recorded
 	version := connect.VersionMadeBy(&terms.Entry{Move: *move, Result: answer.Result})
 	if version > 0 && j.isRecorded {

@@ -1,0 +1,218 @@
+package api
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// Clients that wait for a quorum reach the record in any order, so an earlier yes could end a later no.
+// Therefore they say how long their moves have waited, and a no cancels each yes that was given before it.
+
+// RefusedCancelled is the code of a move that waited while its capital vetoed or objected to the same plan.
+// Such a move is not recorded.
+const RefusedCancelled terms.Refusal = "cancelled"
+
+// headerWaited is the request header that says how long ago a move was given. Earlier releases ignore
+// an unknown header, but refuse an unknown field or parameter.
+const headerWaited = "Parley-Waited"
+
+func isNo(m *terms.Move) bool { return answersText(m) && !isYes(m) }
+
+// canEndNo reports whether a move can end its capital's veto or objection on a plan, or on extending it.
+func canEndNo(m *terms.Move) bool {
+	switch m.Verb {
+	case terms.VerbAmend: // also without consent
+		return true
+	case terms.VerbPropose:
+		return !m.NoConsent
+	case terms.VerbExtend:
+		return m.Step == "" && !m.ExtendsVote()
+	}
+	return isYes(m)
+}
+
+// moveOrder knows when the capital's clients gave their moves. It is only in memory.
+type moveOrder struct {
+	mu      sync.Mutex
+	since   time.Time          // a no from before this time may be missing in nos
+	nos     map[string]givenNo // the latest on each plan
+	pending []*pendingYes
+}
+
+type givenNo struct {
+	verb  terms.Verb
+	key   answerKey
+	given time.Time
+}
+
+// pendingYes is a request whose move a no can cancel.
+type pendingYes struct {
+	plan   string
+	given  time.Time
+	cancel context.CancelFunc
+	ended  <-chan struct{} // closed when the node no longer sends the move
+}
+
+// givenTime says when a client gave its move.
+type givenTime struct {
+	at       time.Time
+	isStated bool // otherwise it is the arrival of the request
+}
+
+// noteNo remembers a no, and returns the requests that it cancels.
+func (o *moveOrder) noteNo(m *terms.Move, given givenTime) (earlier []*pendingYes) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	last, key := o.nos[m.Plan], keyOf(*m)
+	isRetry := m.Number != 0 && !given.isStated && last.key == key
+	if given.at.After(last.given) && !isRetry {
+		last = givenNo{m.Verb, key, given.at}
+		o.nos[m.Plan] = last
+	}
+	if len(o.nos) > maxAsked {
+		oldest := m.Plan
+		for plan, no := range o.nos {
+			if no.given.Before(o.nos[oldest].given) {
+				oldest = plan
+			}
+		}
+		if at := o.nos[oldest].given; at.After(o.since) {
+			o.since = at
+		}
+		delete(o.nos, oldest)
+	}
+	for _, yes := range o.pending {
+		if yes.plan == m.Plan && yes.given.Before(last.given) {
+			earlier = append(earlier, yes)
+		}
+	}
+	return earlier
+}
+
+// enter returns a context that a later no on a plan ends. Call leave when the move is no longer sent.
+func (o *moveOrder) enter(ctx context.Context, plan string, given time.Time) (_ context.Context, leave func()) {
+	ctx, cancel := context.WithCancel(ctx)
+	ended := make(chan struct{})
+	yes := &pendingYes{plan, given, cancel, ended}
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.pending = append(o.pending, yes)
+	return ctx, sync.OnceFunc(func() {
+		cancel()
+		close(ended)
+		o.mu.Lock()
+		defer o.mu.Unlock()
+		o.pending = slices.DeleteFunc(o.pending, func(other *pendingYes) bool { return other == yes })
+	})
+}
+
+// noAfter returns the verb of a no on a plan that was given after a time, or "". If the answer is "",
+// mayLack says whether such a no can have been forgotten.
+func (o *moveOrder) noAfter(plan string, given time.Time) (verb terms.Verb, mayLack bool) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if no := o.nos[plan]; no.given.After(given) {
+		return no.verb, false
+	}
+	return "", given.Before(o.since)
+}
+
+// cancelEarlier ends each yes that was given before a no. It waits for them, so that none is queued behind the no.
+func (s *server) cancelEarlier(ctx context.Context, no *terms.Move, given givenTime) {
+	if len(no.Plan) > maxIDBytes || s.ownMove(ctx, no.Number) != nil && !given.isStated { // the retry of a recorded move is nothing new
+		return
+	}
+	earlier := s.order.noteNo(no, given)
+	for _, yes := range earlier {
+		yes.cancel()
+	}
+	for _, yes := range earlier {
+		<-yes.ended
+	}
+}
+
+// whyCancelled says which no cancels a yes on a plan, or returns "".
+func (s *server) whyCancelled(plan string, given time.Time) string {
+	const advice = "If you still want the move, make it again"
+	me, did := s.capital.ID(), map[terms.Verb]string{terms.VerbVeto: "a veto on", terms.VerbObject: "an objection to"}
+	verb, mayLack := s.order.noAfter(plan, given)
+	if verb != "" {
+		return fmt.Sprintf("the move was cancelled, because %s submitted %s %.64s while it was waiting. %s", me, did[verb], plan, advice)
+	}
+	if !mayLack {
+		return ""
+	}
+	then := s.opt.Clock() - terms.Instant(time.Since(given)/time.Second) - 1 // both terms are rounded down
+	entries := s.capital.Record()
+	for i := len(entries) - 1; i >= 0 && entries[i].Move.Time >= then; i-- {
+		if m := &entries[i].Move; m.Capital == me && m.Plan == plan && isNo(m) {
+			return fmt.Sprintf("the move was cancelled, because the record has %s %.64s by %s, and the node no longer knows "+
+				"which of the two was given first. %s", did[m.Verb], plan, me, advice)
+		}
+	}
+	return ""
+}
+
+func cancelled(reason string) terms.Result {
+	return terms.Result{Refused: true, Code: RefusedCancelled, Reason: reason}
+}
+
+// submitInOrder submits a move, unless a later no cancels it. A request with a number and no age is
+// never cancelled: its client keeps the order itself.
+func (s *server) submitInOrder(ctx context.Context, asked *MoveRequest, given givenTime) (node.Receipt, error) {
+	if isNo(&asked.Move) {
+		s.cancelEarlier(ctx, &asked.Move, given)
+	}
+	if !canEndNo(&asked.Move) || asked.Number != 0 && !given.isStated || s.opt.AnswerUnseen {
+		return s.submitPastStandIns(ctx, asked)
+	}
+	if _, mayLack := s.order.noAfter(asked.Plan, given.at); mayLack && s.ownMove(ctx, asked.Number) == nil {
+		if _, err := s.capital.Read(ctx, node.Linearizable, func(*terms.State) {}); err != nil {
+			return notSent(asked.Number, false, fmt.Errorf("%s could not check for a later veto or objection", s.capital.ID()), err)
+		}
+	}
+	untilNo, leave := s.order.enter(ctx, asked.Plan, given.at)
+	defer leave()
+	number, why := asked.Number, s.whyCancelled(asked.Plan, given.at)
+	if why == "" {
+		receipt, err := s.submitPastStandIns(untilNo, asked)
+		if why = s.whyCancelled(asked.Plan, given.at); err == nil || why == "" {
+			return receipt, err
+		}
+		if number = 0; receipt.MayBeRecorded {
+			number = receipt.Number
+		}
+	}
+	leave()
+	for isStandIn(s.ownMove(ctx, number)) { // an earlier request may have passed it
+		number++
+	}
+	return s.refuse(ctx, asked.Move, number, cancelled(why))
+}
+
+// waitingAnswer is the answer to POST /v1/waiting.
+type waitingAnswer struct {
+	Cancelled string `json:"cancelled,omitempty"` // why the move must not be submitted
+}
+
+// waiting answers POST /v1/waiting, by which a client tells of a move that it has not submitted yet. It needs no quorum.
+func (s *server) waiting(w http.ResponseWriter, r *request) error {
+	asked, given, err := r.readMove(w)
+	if err != nil {
+		return err
+	}
+	var a waitingAnswer
+	if isNo(&asked.Move) {
+		s.cancelEarlier(r.Context(), &asked.Move, given)
+	} else if canEndNo(&asked.Move) && !s.opt.AnswerUnseen {
+		a.Cancelled = s.whyCancelled(asked.Plan, given.at)
+	}
+	return sendJSON(w, http.StatusOK, a)
+}
