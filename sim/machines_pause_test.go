@@ -214,3 +214,15 @@ func TestATransferIsUnderWayOnlyIfTheScriptDoesNotWait(t *testing.T) {
 		}
 	}
 }
+
+func TestAStaleReadCountsOnlyTheMovesOfCapitals(t *testing.T) {
+	r := playText(t, `format: 2
+capitals: [a, b, c]
+procedure: {rule: unanimous, window: 1d}
+script: [{wipe: c}, {isolate: c}, {restart: c}, {propose: truce, by: a}, {at: day 5, read: c, local: true}]
+`)
+	read := r.Timeline[slices.IndexFunc(r.Timeline, func(it sim.Item) bool { return it.Read != nil })].Read
+	if read.Result != model.ReadStale || read.Missed != 1 || read.Example.Capital != "a" {
+		t.Errorf("the node lacks the charter, a proposal and a deadline, and its read is %+v", read)
+	}
+}

@@ -79,11 +79,11 @@ func (w Words) read(it *sim.Item) string {
 	case model.ReadFailed:
 		return subject + " FAILS: " + it.Failed
 	}
-	lacks := text.Count(r.Missed, "committed move")
-	if e := r.Example; e != nil {
-		lacks += terse.Only(r.Missed > 1, ", such as") + terse.Only(r.Missed == 1, ",") + " " + w.loggedMove(e)
+	if r.Example == nil {
+		return subject + " is STALE: it lacks the charter or a committed deadline"
 	}
-	return subject + " is STALE: it lacks " + lacks
+	lacks := text.Count(r.Missed, "committed move") + "," + terse.Only(r.Missed > 1, " such as")
+	return subject + " is STALE: it lacks " + lacks + " " + w.loggedMove(r.Example)
 }
 
 // loggedMove names a move of a log: "South's veto of truce".
