@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/hashicorp/raft"
 	"go.uber.org/zap"
@@ -85,6 +86,14 @@ func (l reportedLogs) missing() []string {
 	})
 }
 
+// hasAllOf reports whether all nodes in Raft's configuration have reported a log, also the non-voters.
+func (l reportedLogs) hasAllOf(r *raft.Raft) bool {
+	return !slices.ContainsFunc(r.GetConfiguration().Configuration().Servers, func(s raft.Server) bool {
+		_, reported := l[string(s.ID)]
+		return !reported
+	})
+}
+
 // holder returns the node whose log is the floor. Of three or more voters, another one has each committed entry.
 // What only a non-voter has was then never committed, and no candidate could show it.
 func (l reportedLogs) holder() string {
@@ -95,6 +104,25 @@ func (l reportedLogs) holder() string {
 	return l.latestOf(slices.Concat(voters, l.ids())) // of equal logs, a voter's
 }
 
+// nonVoterTime is how long a sole voter waits for the non-voters, which may be starting at the same time.
+// It does not wait for ever, because a cluster must work without them.
+const nonVoterTime = 5 * time.Second
+
+func (n *Node) isSoleVoter(r *raft.Raft) bool { return slices.Equal(votersOf(r), []string{n.cfg.ID}) }
+
+// holdElections keeps Raft from starting elections, or lets it again. Refusing its messages is not enough,
+// because a sole voter wins without any.
+func (n *Node) holdElections(r *raft.Raft, hold bool) {
+	if n.joining.holdsElections.Swap(hold) == hold {
+		return
+	}
+	c := raft.Config{HeartbeatTimeout: n.cfg.HeartbeatTimeout, ElectionTimeout: n.cfg.ElectionTimeout}
+	if n.Leader() == "" {
+		n.startupTimeouts(&c)
+	}
+	n.setTimeouts(r, c.HeartbeatTimeout, c.ElectionTimeout)
+}
+
 // setFloor waits until a current leader or every voter has reported its log, and then limits this node's votes.
 // It returns false if the node has stopped, or has no log and so must rejoin as after a lost disk.
 func (n *Node) setFloor(sign string) bool {
@@ -102,7 +130,7 @@ func (n *Node) setFloor(sign string) bool {
 	n.log.Warn(cause + ". It checks with the other nodes before it votes in Raft")
 	defer n.joining.unheard.Store(nil)
 	var logs reportedLogs
-	leader := ""
+	leader, began := "", time.Now()
 	for pause := minPause; ; pause = min(2*pause, maxJoinPause) {
 		r, err := n.currentRaft()
 		if err != nil || r.LastIndex() == 0 {
@@ -111,7 +139,9 @@ func (n *Node) setFloor(sign string) bool {
 		logs = n.askForLogs(r, logs.voters())
 		missing := logs.missing()
 		_, heardLeader := logs[leader]
-		if _, readOwn := logs[n.cfg.ID]; readOwn && (heardLeader || len(missing) == 0) {
+		awaitsNonVoters := n.isSoleVoter(r) && !logs.hasAllOf(r) && time.Since(began) < nonVoterTime
+		hasEnough := heardLeader || len(missing) == 0 && !awaitsNonVoters
+		if _, readOwn := logs[n.cfg.ID]; readOwn && hasEnough {
 			if floor := n.floorOf(r, logs); floor != nil && n.enterTerm(r, floor.raftTerm) {
 				floor.reason = cause + ". " + floor.waitText(logs[n.cfg.ID])
 				n.joining.floor.Store(floor)
@@ -200,20 +230,36 @@ func (n *Node) floorOf(r *raft.Raft, logs reportedLogs) *voteFloor {
 // removeFloor waits until this node has caught up, and then clears the stored sign.
 func (n *Node) removeFloor() {
 	floor := n.joining.floor.Load()
+	defer n.joining.unheard.Store(nil)
 	for pause := minPause; ; pause = min(2*pause, maxPause) {
 		r, err := n.currentRaft()
 		if err != nil {
 			return
 		}
-		if own, known := n.ownVoterView(r); known && floor.isReachedBy(own) && n.stores.SetForgotten("") == nil {
+		own, known := n.ownVoterView(r)
+		isBehind := !known || floor.log.isLaterThan(own)
+		n.holdElections(r, isBehind && n.isSoleVoter(r))
+		if known && floor.isReachedBy(own) && n.stores.SetForgotten("") == nil {
 			n.joining.floor.Store(nil)
 			n.log.Info("this node has all writes that it may have forgotten", zap.Uint64("index", own.index))
 			return
+		}
+		if isBehind && n.Leader() == "" && !n.hasCandidateFor(r, floor) {
+			n.joining.unheard.Store(&[]string{floor.holder})
+		} else {
+			n.joining.unheard.Store(nil)
 		}
 		if n.pause(n.ctx, pause) != nil {
 			return
 		}
 	}
+}
+
+// hasCandidateFor reports whether a voter responds whose log is late enough to get this node's vote.
+func (n *Node) hasCandidateFor(r *raft.Raft, floor *voteFloor) bool {
+	logs := n.askForLogs(r, floor.log.voters)
+	latest := logs.latestOf(logs.voters())
+	return latest != "" && !floor.log.isLaterThan(logs[latest])
 }
 
 // clearSign clears the stored sign of a node that begins a history or has lost its vote, so that nobody relies on

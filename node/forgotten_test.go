@@ -79,6 +79,9 @@ func TestACopyElectsNobodyBehindAReportedLog(t *testing.T) {
 			if leader := c.nodes["moscow"].Leader(); leader != "" {
 				t.Fatalf("%s was elected without the veto", leader)
 			}
+			if needed := c.nodes["london"].Stats().WaitsFor; !slices.Equal(needed, []string{"kyiv"}) {
+				t.Errorf("london waits for %q, want kyiv", needed)
+			}
 			c.crash("london")
 			c.startWithFounders("london")
 		}
@@ -179,6 +182,43 @@ func TestACopyBehindANonVoterAsksForARestoreFromIt(t *testing.T) {
 			t.Errorf("with rome at index %d, paris says %q; want %q", rome, text, want)
 		}
 	}
+}
+
+func TestASoleVoterDoesNotOverruleANonVoter(t *testing.T) {
+	for _, late := range []time.Duration{0, nonVoterTime / 2} {
+		synctest.Test(t, func(t *testing.T) {
+			c := startedCluster(t, "kyiv", "oslo")
+			defer c.stop()
+			old := copyStores(t, c.stores["kyiv"])
+			c.say("kyiv", "veto")
+			c.waitSynced()
+			c.crash("kyiv")
+			c.crash("oslo")
+			c.stores["kyiv"] = old
+			c.startOnCopies("kyiv")
+			before := c.nodes["kyiv"].Stats().LastIndex
+			time.Sleep(late)
+			c.startWithFounders("oslo")
+			time.Sleep(time.Minute)
+			s := c.nodes["kyiv"].Stats()
+			if s.Leader != "" || s.LastIndex != before || !slices.Equal(s.WaitsFor, []string{"oslo"}) {
+				t.Errorf("kyiv has the leader %q and %d new entries, and waits for %q", s.Leader, s.LastIndex-before, s.WaitsFor)
+			}
+		})
+	}
+}
+
+func TestASoleVoterStartsWithoutItsNonVoters(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := startedCluster(t, "kyiv", "oslo")
+		defer c.stop()
+		c.crash("kyiv")
+		c.crash("oslo")
+		c.startOnCopies("kyiv")
+		time.Sleep(nonVoterTime)
+		c.awaitNoSign("kyiv")
+		c.say("kyiv", "after")
+	})
 }
 
 func TestALeaderEndsTheWaitOfACopy(t *testing.T) {

@@ -12,7 +12,13 @@ import (
 func (n *Node) startupTimeouts(c *raft.Config) {
 	c.HeartbeatTimeout = max(c.HeartbeatTimeout, n.cfg.StartupTimeout)
 	c.ElectionTimeout = max(c.ElectionTimeout, n.cfg.StartupTimeout)
+	if n.joining.holdsElections.Load() {
+		c.HeartbeatTimeout, c.ElectionTimeout = heldTimeout, heldTimeout
+	}
 }
+
+// heldTimeout never ends in practice: see holdElections.
+const heldTimeout = 10 * 365 * 24 * time.Hour
 
 // heartbeatsPerTimeout is fixed in hashicorp/raft: a leader waits a tenth of its HeartbeatTimeout
 // or longer before it sends the next regular heartbeat to a follower.
@@ -76,6 +82,9 @@ func (n *Node) hasCommittedIn(r *raft.Raft, term uint64) bool {
 
 // setTimeouts changes the timeouts of a running Raft.
 func (n *Node) setTimeouts(r *raft.Raft, heartbeat, election time.Duration) {
+	if n.joining.holdsElections.Load() {
+		heartbeat, election = heldTimeout, heldTimeout
+	}
 	c := r.ReloadableConfig()
 	if c.HeartbeatTimeout == heartbeat && c.ElectionTimeout == election {
 		return

@@ -18,8 +18,15 @@ import (
 // identityKey is the key, in the stable store, of the identity of the file that was last opened for writing.
 const identityKey = "parley/file"
 
-// markIfCopied stores the sign if the file is not the one that was last opened. A file of an earlier release has
-// no stored identity, and gets no sign.
+// zeroBirthTime is the identity that older versions of btrfs give a file after a power cut.
+const zeroBirthTime = "0.000000000"
+
+// isCopy compares the stored identity with the file's own. A file of an earlier release has no stored identity.
+func isCopy(stored, identity string) bool {
+	return stored != "" && identity != stored && identity != zeroBirthTime
+}
+
+// markIfCopied stores the sign if the file is not the one that was last opened.
 func (f *ownFile) markIfCopied() error {
 	stored, err := f.Get([]byte(identityKey))
 	if err != nil && !errors.Is(err, raftboltdb.ErrKeyNotFound) {
@@ -29,7 +36,7 @@ func (f *ownFile) markIfCopied() error {
 	if identity == string(stored) {
 		return nil
 	}
-	if len(stored) > 0 {
+	if isCopy(string(stored), identity) {
 		if err := f.Set([]byte(storage.ForgottenKey), []byte("its data file is a copy")); err != nil {
 			return err
 		}

@@ -65,6 +65,34 @@ func TestACopyHasASignUntilItIsCleared(t *testing.T) {
 	wantSign(t, copied, "after it was cleared", false)
 }
 
+func TestABirthTimeOfZeroIsNoSign(t *testing.T) {
+	const born = "1700000000.000000001"
+	if isCopy(born, zeroBirthTime) {
+		t.Error("a file that has lost its birth time counts as a copy")
+	}
+	if !isCopy(zeroBirthTime, born) {
+		t.Error("a later copy of that file is not noticed")
+	}
+}
+
+func TestAZeroedHeaderPageIsRefused(t *testing.T) {
+	for page := range 2 {
+		dir := newFolder(t, 3)
+		path := filepath.Join(dir, dataFile)
+		content, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		clear(content[page*os.Getpagesize():][:os.Getpagesize()])
+		if err := os.WriteFile(path, content, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := Open(dir, nil); !errors.Is(err, ErrDamaged) {
+			t.Errorf("with page %d zeroed, the error is %v", page, err)
+		}
+	}
+}
+
 func TestAnInvalidHeaderLeavesASign(t *testing.T) {
 	for page := range 2 {
 		dir := newFolder(t, 3)
