@@ -27,6 +27,7 @@ const (
 //   - It warns before its certificate expires.
 //   - It checks whether it was expelled, and whether its folder and its data file are still in their place.
 //   - If its record differs from that of a majority, it reports this: see Failed.
+//   - It records its latest signing key if a restore has brought back an earlier one.
 //   - It connects to new capitals.
 //   - It looks for dropped moves in the records that it has set aside.
 func (h *Host) runBackground(charter *terms.Charter, id *identity.Identity) {
@@ -76,6 +77,7 @@ func (h *Host) runBackground(charter *terms.Charter, id *identity.Identity) {
 			}
 		}
 		h.markFounded()
+		h.work.Go(h.renewKey)
 		h.onChange(h.updateMembers)
 	})
 }

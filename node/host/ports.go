@@ -65,7 +65,9 @@ func Loopback(capitals []string) (map[string]Location, error) {
 // the nodes of both folders have the same keys, and would work together if they found each other.
 func (c *Conference) AvoidBusyPorts(idle []*Config, notices io.Writer) error {
 	busy, ofCopy := busyEndpoints(idle)
-	if ofCopy = ofCopy && len(idle) == len(c.Configs); ofCopy {
+	running, _ := c.WithoutSettings()
+	othersRun := len(idle) < len(c.Configs) || len(running) > 0
+	if ofCopy = ofCopy && !othersRun; ofCopy {
 		_, _ = fmt.Fprintf(notices, "parley: another process (perhaps a copy of this cluster) is using the ports of %s; "+
 			"all its nodes now have new ports\n", c.Folder)
 	}
@@ -75,7 +77,7 @@ func (c *Conference) AvoidBusyPorts(idle []*Config, notices io.Writer) error {
 			if !busy[endpoint] && !(ofCopy && isMovable(endpoint)) {
 				continue
 			}
-			if len(idle) < len(c.Configs) {
+			if othersRun {
 				return fmt.Errorf("%s cannot listen on %s: the port is in use, "+
 					`and cannot be changed while other nodes are running. Run %s, then %s`,
 					config.Capital, endpoint.Listen, c.command("down", ""), c.command("up", ""))
@@ -92,7 +94,7 @@ func (c *Conference) AvoidBusyPorts(idle []*Config, notices io.Writer) error {
 			endpoint.Listen, moved = free[0], append(moved, config)
 		}
 	}
-	if len(idle) < len(c.Configs) {
+	if othersRun {
 		return nil
 	}
 	for _, config := range c.Configs { // even if no port has changed now: the last change may have been interrupted

@@ -19,6 +19,7 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/support/child"
 	"github.com/parley-sim/parley/node/support/textfile"
 )
@@ -28,6 +29,7 @@ const (
 	StopTime   = 30 * time.Second       // a capital can take this long to end before it is killed
 	startTime  = time.Minute            // how long Start waits until the capitals are ready, and AwaitWritable until the record can be written
 	lockTime   = 3 * time.Second        // how long RunningPID waits for the system to remove the locks of a killed process
+	stallTime  = 2 * time.Second        // how long a Stall must last before AwaitWritable believes it
 	answerTime = 500 * time.Millisecond // limit for one status request; AwaitWritable uses ten times this limit
 )
 
@@ -284,8 +286,13 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 		}
 	}
 	capitals := client.Interfaces(client.Peers...)
+	var stalledSince time.Time
 	for began := time.Now(); !c.Gone(); {
-		requestCtx, cancel := context.WithTimeout(ctx, 10*answerTime) // a capital can hang
+		limit := 10 * answerTime // a capital can hang
+		if !stalledSince.IsZero() {
+			limit = stallTime
+		}
+		requestCtx, cancel := context.WithTimeout(ctx, limit)
 		page, err := capitals.Record(requestCtx, 1, 1, node.Linearizable)
 		cancel()
 		if err == nil && len(page.Entries) > 0 || errors.Is(err, identity.ErrOtherCapital) || errors.Is(err, identity.ErrOtherConference) {
@@ -308,6 +315,14 @@ func (c *Conference) AwaitWritable(ctx context.Context) error {
 			return fmt.Errorf("%d of %d nodes have lost their record: %s. Without them, no leader can be elected. "+
 				"To continue with the other nodes' record, %s",
 				len(lost), len(machines), strings.Join(lost, ", "), c.howToRestoreWithout(lost))
+		}
+		switch stall := client.stall(ctx, machines); {
+		case stall == nil:
+			stalledSince = time.Time{}
+		case stalledSince.IsZero():
+			stalledSince = time.Now()
+		case time.Since(stalledSince) > stallTime:
+			return fmt.Errorf("%s.\n%s", stall, c.howToEnd(stall))
 		}
 		if failed := storageErrors(machines); failed != nil && time.Since(began) > electionTime {
 			return fmt.Errorf("the record cannot be written. Check the disk, and run %s again:\n%w", c.command("up", ""), failed)
@@ -363,6 +378,26 @@ func storageErrors(machines []Machine) error {
 	return errors.Join(errs...)
 }
 
+// stall returns [Network.Stall]. It probes the links only if a node waits for another.
+func (c *Client) stall(ctx context.Context, machines []Machine) *Stall {
+	if !slices.ContainsFunc(machines, func(x Machine) bool { return len(x.waitsFor) > 0 }) {
+		return nil
+	}
+	return c.Network(context.WithoutCancel(ctx)).Stall() // if cancelled, all would seem down
+}
+
+// howToEnd says how to get a leader. A restore can lose moves, so it is the last resort.
+func (c *Conference) howToEnd(s *Stall) string {
+	when := "To continue with the longest record"
+	switch {
+	case s.BrokenLinks:
+		return "Check the network between the nodes, and run " + c.command("up", "") + " again"
+	case len(s.Down) > 0:
+		when = fmt.Sprintf("Start %s together with the others. If that data is lost", strings.Join(s.Down, " and "))
+	}
+	return when + ", " + c.howToRestoreWithout(slices.Concat(s.Down, s.Lost))
+}
+
 // lostAndNeeded returns the capitals that have lost their record, if no leader can be elected without them.
 func (c *Client) lostAndNeeded(ctx context.Context, machines []Machine) []string {
 	if slices.ContainsFunc(machines, func(x Machine) bool { return x.lost }) {
@@ -396,9 +431,13 @@ func lostMajority(machines []Machine) []string {
 	return result
 }
 
-// howToRestoreWithout names the commands that continue the record without the given capitals' nodes.
+// howToRestoreWithout names the commands that continue the record without the given capitals' nodes, if any.
 func (c *Conference) howToRestoreWithout(ids []string) string {
+	var flags []string
+	if len(ids) > 0 {
+		flags = advice.Flag("without", strings.Join(ids, ","))
+	}
 	return fmt.Sprintf("run %s, then %s, and then %s\n"+
 		"If you have a backup with later moves than that record, use it as the source, and add --force",
-		c.command("down", ""), c.command("restore", c.Folder, "--without", strings.Join(ids, ",")), c.command("up", ""))
+		c.command("down", ""), c.command("restore", c.Folder, flags...), c.command("up", ""))
 }

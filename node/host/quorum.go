@@ -19,7 +19,7 @@ const (
 	MayHaveForgotten Hindrance = "may have forgotten a write"
 )
 
-// Hindrance returns what keeps a running node from voting or storing, whatever its links are, or "".
+// Hindrance returns what keeps a running node from voting or storing, or "". Only MayHaveForgotten depends on its links.
 func (n *Network) Hindrance(id string) Hindrance {
 	x := n.machines[id]
 	switch {
@@ -33,13 +33,11 @@ func (n *Network) Hindrance(id string) Hindrance {
 		return CannotStore
 	case n.lacksRecord(id):
 		return LacksRecord
-	case n.Leader == "" && slices.ContainsFunc(x.waitsFor, n.reportsNoLog):
+	case n.Leader == "" && slices.ContainsFunc(x.waitsFor, func(other string) bool { return n.waitsInVain(id, other) }):
 		return MayHaveForgotten
 	}
 	return ""
 }
-
-func (n *Network) reportsNoLog(id string) bool { return !n.runs(id) || n.lacksRecord(id) }
 
 // isLeftBehind reports whether the record has entries that a node cannot read. The leader does not send
 // them, so the node itself does not know.
@@ -199,5 +197,7 @@ func (n *Network) CutOff(id string) bool {
 
 // hasEnoughVoters reports whether there would be a quorum if all links worked.
 func (n *Network) hasEnoughVoters() bool {
-	return HasQuorumWithout(n.Voters, slices.Concat(without(n.Voters, n.Running...), n.Hindered()))
+	healed := *n
+	healed.broken, healed.slow = nil, nil
+	return HasQuorumWithout(n.Voters, slices.Concat(without(n.Voters, n.Running...), healed.Hindered()))
 }

@@ -81,3 +81,47 @@ func TestANodeThatIsLeftBehindIsNoSpare(t *testing.T) {
 		}
 	}
 }
+
+// TestNoQuorumOfNodesThatWaitInVain has random copies, each of which needs the logs of all voters.
+func TestNoQuorumOfNodesThatWaitInVain(t *testing.T) {
+	for seed := range uint64(2000) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		voters := "abcde"[:2+random.IntN(4)]
+		ids := strings.Split(voters, "")
+		machines := []Machine{nodeAt("a", Waiting, 9, voters)}
+		var gone []string
+		for _, id := range ids[1:] {
+			x := nodeAt(id, Waiting, 9, voters)
+			switch random.IntN(8) {
+			case 0:
+				x, gone = Machine{ID: id, State: Down}, append(gone, id)
+			case 1:
+				x.LastIndex, x.voters, gone = 0, nil, append(gone, id)
+			}
+			machines = append(machines, x)
+		}
+		var cuts [][2]string
+		if random.IntN(2) == 0 {
+			for _, id := range ids[1:] {
+				cuts = append(cuts, [2]string{"a", id})
+			}
+		}
+		for i := range machines {
+			x := &machines[i]
+			isUnheard := func(id string) bool {
+				return slices.Contains(gone, id) || len(cuts) > 0 && (id == "a") != (x.ID == "a")
+			}
+			if x.LastIndex > 0 {
+				x.waitsFor = those(ids, isUnheard)
+			}
+		}
+		n := electionAmong(machines, cuts...)
+		isStuck, stall := len(gone)+len(cuts) > 0, n.Stall()
+		if n.HasQuorum() == isStuck || (stall != nil) != isStuck {
+			t.Fatalf("seed %d: HasQuorum = %t, and the stall is %v", seed, n.HasQuorum(), stall)
+		}
+		if isStuck && !slices.Equal(slices.Sorted(slices.Values(slices.Concat(stall.Down, stall.Lost))), gone) {
+			t.Fatalf("seed %d: the stall is %+v, but %q are gone", seed, *stall, gone)
+		}
+	}
+}

@@ -45,6 +45,9 @@ type RestoreOptions struct {
 
 	// Readmit has the ids of the capitals whose expulsion the restore may undo.
 	Readmit []string
+
+	// Backup is the record to restore, if the caller has read it already. The source is then only its name.
+	Backup *record.Backup
 }
 
 // RestoreResult describes what was restored.

@@ -13,7 +13,6 @@ import (
 	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/storage"
-	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/support/child"
 	"github.com/parley-sim/parley/node/terms"
 )
@@ -211,7 +210,7 @@ func (c *Config) askForRecord() (*record.Backup, error) {
 // they can make no move without them. It also warns about capitals that are left out and have no
 // folder here.
 func (d *RestoreResult) checkKeys(configs []*Config, o RestoreOptions) error {
-	var keyless, earlier, rotations, elsewhere []string
+	var keyless, earlier, elsewhere []string
 	members, refuse, replaces := d.Record.State.Members(), false, false
 	for _, m := range members {
 		i := slices.IndexFunc(configs, func(c *Config) bool { return c.Capital == m.ID })
@@ -227,7 +226,6 @@ func (d *RestoreResult) checkKeys(configs []*Config, o RestoreOptions) error {
 			keyless, refuse = append(keyless, m.ID), refuse || !leftOut && !o.Replace
 		} else if replaced {
 			earlier = append(earlier, m.ID)
-			rotations = append(rotations, advice.Command("rotate", "key", "--data", configs[i].Folder()))
 		}
 	}
 	if len(elsewhere) > 0 {
@@ -238,9 +236,9 @@ func (d *RestoreResult) checkKeys(configs []*Config, o RestoreOptions) error {
 			strings.Join(elsewhere, ", "), WithoutKeys(d.Record.State.Charter(), d.memberIDs(), elsewhere)))
 	}
 	if len(earlier) > 0 {
-		d.Warnings = append(d.Warnings, fmt.Sprintf("this record is older than the latest signing key of %s, "+
-			"so an earlier key is valid again. If someone else may have that key, "+
-			"run %s as soon as the nodes are running", strings.Join(earlier, ", "), strings.Join(rotations, " and ")))
+		d.Warnings = append(d.Warnings, fmt.Sprintf("this record is older than the latest signing key of %s. "+
+			"Each such node records its latest key again as soon as it is running and there is a leader. "+
+			"Until then, the earlier key is valid", strings.Join(earlier, ", ")))
 	}
 	if len(keyless) == 0 {
 		return nil

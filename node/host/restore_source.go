@@ -15,6 +15,9 @@ import (
 // readSource reads the record that will be restored. If d.From is a file, it is a backup. If d.From
 // is a folder, readSource takes the longest record in the data folders.
 func (d *RestoreResult) readSource(configs []*Config, o RestoreOptions) (*record.Backup, error) {
+	if o.Backup != nil {
+		return o.Backup, nil
+	}
 	if info, err := os.Stat(d.From); err != nil {
 		return nil, fmt.Errorf("%w%s", err, oldRecords(filepath.Clean(d.From)))
 	} else if info.IsDir() {

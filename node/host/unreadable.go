@@ -33,3 +33,18 @@ func (c *Conference) nodes() []*Config {
 	}
 	return all
 }
+
+// WithoutSettings returns the capitals that have no readable settings, by whether their nodes are running.
+func (c *Conference) WithoutSettings() (running, stopped []string) {
+	for _, x := range c.Unreadable {
+		if slices.ContainsFunc(c.Configs, func(config *Config) bool { return config.Capital == x.Capital }) {
+			continue // only a spare copy of its folder
+		}
+		if pid, _ := x.standIn().PID(); pid != 0 {
+			running = append(running, x.Capital)
+		} else {
+			stopped = append(stopped, x.Capital)
+		}
+	}
+	return running, stopped
+}

@@ -73,6 +73,34 @@ func CheckSigningKey(folder string, public ed25519.PublicKey) (replaced bool, er
 	return err == nil && (!first || file == previousSigningFile), err
 }
 
+// NewerSigningKey returns the latest signing key in a capital's folder, if the public key is one that it has
+// replaced. Otherwise it returns nil, also if signing.key is itself an old copy.
+func NewerSigningKey(folder string, public ed25519.PublicKey) (ed25519.PublicKey, error) {
+	keys, err := signingKeys(folder, signingFile)
+	if err != nil || len(keys) == 0 {
+		return nil, err
+	}
+	previous, err := signingKeys(folder, previousSigningFile)
+	if err != nil {
+		return nil, err
+	}
+	has := func(keys []PrivateKey, public ed25519.PublicKey) bool {
+		return slices.ContainsFunc(keys, func(k PrivateKey) bool { return k.belongsTo(public) })
+	}
+	earlier := keys[1:]
+	if !has(previous, keys[0].PublicKey()) {
+		earlier = append(earlier, previous...)
+	}
+	if !has(earlier, public) {
+		return nil, nil
+	}
+	latest, err := signingKeys(folder, nextSigningFile, signingFile) // the next key may have been recorded, too
+	if err != nil || len(latest) == 0 {
+		return nil, err
+	}
+	return latest[0].PublicKey(), nil
+}
+
 // findSigningKey returns the private key of a public key, its file, and whether it is the first key
 // in that file.
 func findSigningKey(folder string, public ed25519.PublicKey) (key PrivateKey, file string, first bool, err error) {

@@ -96,3 +96,33 @@ func TestRenewFolderAfterInterruption(t *testing.T) {
 		t.Errorf("RenewFolder wrote a certificate for %v and %v, want a new one for two IP addresses and one name, and the old signing key", after.Certificate.IPAddresses, after.Certificate.DNSNames)
 	}
 }
+
+func TestOnlyAReplacedKeyHasANewerOne(t *testing.T) {
+	_, folder := newCapitalFolder(t)
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	keys, err := readSigningKeys(folder, signingFile)
+	must(err)
+	for range 2 {
+		next, err := NextSigningKey(folder)
+		must(err)
+		_, err = SigningKeyFor(folder, next.PublicKey())
+		must(err)
+		keys = append(keys, next)
+	}
+	for i, key := range keys {
+		newer, err := NewerSigningKey(folder, key.PublicKey())
+		must(err)
+		if isLatest := i == 2; isLatest != (newer == nil) || !isLatest && !newer.Equal(keys[2].PublicKey()) {
+			t.Errorf("for key %d of 3, the newer key is %x", i+1, newer)
+		}
+	}
+	must(writeKey(folder, signingFile, keys[0])) // an old copy, beside a later signing.key.previous
+	if newer, err := NewerSigningKey(folder, keys[1].PublicKey()); newer != nil || err != nil {
+		t.Errorf("an old copy counts as newer: %x, %v", newer, err)
+	}
+}

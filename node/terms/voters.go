@@ -57,6 +57,30 @@ func (c *Charter) ForNewPlans(founded *Charter, voting []Procedure, expelled []s
 	return &next
 }
 
+// WithoutSeatsOf returns a procedure whose stages are as after expulsions that change the voters.
+func (c *Charter) WithoutSeatsOf(p Procedure, expelled []string) Procedure {
+	p.Stages = slices.Clone(p.Stages)
+	for _, id := range expelled {
+		for i := range p.Stages {
+			p.Stages[i] = c.stageWithout(p.Stages[i], id)
+		}
+	}
+	return p
+}
+
+// CanPassWithout reports whether a plan without reserved terms passes all stages of a procedure if some capitals
+// are absent, and all others consent.
+func (c *Charter) CanPassWithout(p Procedure, absent []string) bool {
+	for i := range p.Stages {
+		present := slices.DeleteFunc(slices.Clone(p.Stages[i].Members), func(id string) bool { return slices.Contains(absent, id) })
+		ballot, err := c.StageBallot(&p, i, nil)
+		if err != nil || !ballot.Wins(ballot.consenting(present)) {
+			return false
+		}
+	}
+	return true
+}
+
 // WithoutVetoesOf returns the rule as it applies while some capitals are expelled, and so cannot object.
 // A list of vetoes stays whole if nothing else would be left in its place.
 func (r Rule) WithoutVetoesOf(expelled []string) Rule {

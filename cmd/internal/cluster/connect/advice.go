@@ -76,19 +76,24 @@ func (s *Session) DownText(n *host.Network) string {
 	return s.RestoreText(n)
 }
 
-// RestoreText says how to end a blocked election after the loss of disks. A restore can lose moves, so the text
+// RestoreText says how to get a leader after the loss of disks or of writes. A restore can lose moves, so the text
 // is "" while healing the links may be enough.
 func (s *Session) RestoreText(n *host.Network) string {
 	b := n.BlockedElection
+	if stall := n.Stall(); stall != nil {
+		b = &host.BlockedElection{Down: stall.Down, Lost: stall.Lost, BrokenLinks: stall.BrokenLinks}
+	}
 	lost := console.Those(n.Voters, func(id string) bool { return n.Hindrance(id) == host.LacksRecord })
 	if len(lost) < len(n.Voters) && !host.HasQuorumWithout(n.Voters, lost) {
 		b = &host.BlockedElection{Lost: lost}
 	}
-	if b == nil || b.BrokenLinks || len(b.Down)+len(b.Lost) == 0 {
+	if b == nil || b.BrokenLinks {
 		return ""
 	}
 	when := "To continue with the other nodes' record"
-	if len(b.Down) == 1 {
+	if len(b.Down)+len(b.Lost) == 0 {
+		when = "To continue with the longest record"
+	} else if len(b.Down) == 1 {
 		when = "If " + b.Down[0] + "'s disk is lost"
 	} else if len(b.Down) > 1 {
 		when = "If the disks of " + console.And(b.Down) + " are all lost"
@@ -96,8 +101,11 @@ func (s *Session) RestoreText(n *host.Network) string {
 	without := slices.Concat(b.Down, b.Lost)
 	steps := fmt.Sprintf("run %s, then %s, and then %s", s.folderCommand("down"), s.restoreCommand(without), s.folderCommand("up"))
 	if s.Folder == "" || s.hasRemoteNodes() {
-		steps = fmt.Sprintf(`stop all nodes, and restore them with --without %s; see "parley restore --help"`,
-			child.Quote(strings.Join(without, ",")))
+		how := "from their own directories"
+		if len(without) > 0 {
+			how = "with --without " + child.Quote(strings.Join(without, ","))
+		}
+		steps = "stop all nodes, and restore them " + how + `; see "parley restore --help"`
 	}
 	return s.once(toRestore, when+", "+steps+".\n"+ifBackupIsLater+"use it as the source, and add --force.\n")
 }
@@ -108,7 +116,10 @@ func (s *Session) folderCommand(verb string) string {
 }
 
 func (s *Session) restoreCommand(without []string) string {
-	flags := slices.Concat(advice.Flag("data", s.Folder), advice.Flag("without", strings.Join(without, ",")))
+	flags := advice.Flag("data", s.Folder)
+	if len(without) > 0 {
+		flags = append(flags, advice.Flag("without", strings.Join(without, ","))...)
+	}
 	return advice.CommandOn("restore", s.Folder, flags...)
 }
 

@@ -63,6 +63,8 @@ func quorumAndLeader(n *host.Network) string {
 		return "No running node has the record yet. Moves cannot be committed.\n"
 	case n.IsNearLimit():
 		return "The quorum (" + needed + ") depends on links that are near Raft's time limit. Moves may fail.\n"
+	case n.Stall() != nil:
+		return text.UpperFirst(n.Stall().String()) + ".\nMoves cannot be committed.\n"
 	case !n.HasQuorum():
 		return "No node can reach a quorum (" + needed + "). Moves cannot be committed.\n"
 	case !n.CanElect():

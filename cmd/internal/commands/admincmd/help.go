@@ -87,6 +87,10 @@ const leaderHelp = `Prints the id of the capital whose node is the Raft leader.
 
 Examples:
   parley leader
+  parley leader --wait 1m
+
+With --wait, it waits that long for a leader, also for nodes that have not
+started yet.
 
 Exit status:
   0  the cluster has a leader
@@ -142,9 +146,10 @@ Examples:
   parley restore talks.backup --data talks --force
   parley restore talks --data talks --without moscow,london
 
-SOURCE is a file from "parley backup", a node's data directory, or a
-directory containing several nodes, in which case the longest record is used.
-To replace an existing record, add --force; the old data is renamed.
+SOURCE is a file from "parley backup", - for such a file on standard input, a
+node's data directory, or a directory containing several nodes, in which case
+the longest record is used. To replace an existing record, add --force; the
+old data is renamed.
 
 A restore that would undo an expulsion shown in the replaced data is refused,
 unless you name the capital with --readmit.
@@ -183,6 +188,7 @@ reading until it expires or you replace the CA.
 
 "key" records a new signing key, in a move signed with the old one. Earlier
 keys stay in signing.key, so that older backups can still be restored.
+After such a restore, the node records its latest key again by itself.
 
 "authority" creates a CA in the --ca directory and explains how to deploy it.
 

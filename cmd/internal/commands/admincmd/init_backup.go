@@ -131,7 +131,9 @@ func stepsToNewCluster(e *console.Env, source, folder string) string {
 		folder = fmt.Sprintf("%s-%d", lost, i)
 	}
 	from, who := "SCENARIO", ""
-	if inputs.IsBackup(source) {
+	if source == "-" { // the steps read it twice, so they need a file
+		from, source = "BACKUP", "BACKUP"
+	} else if inputs.IsBackup(source) {
 		from = source
 		if b, err := inputs.ReadBackup(e, source); err == nil { // otherwise the first step reports the error
 			who = wording.Clean(console.And(memberIDs(b)))

@@ -39,6 +39,11 @@ func RaftCommands(e *console.Env) []*cli.Command {
 		Description: leaderHelp,
 		Action: connect.InCluster(func(ctx context.Context, c *cli.Context, s *connect.Session) error {
 			st := s.Status(ctx, s.Reader, s.Consistency)
+			for st.Leader == "" && c.IsSet("wait") && host.Pause(ctx, connect.WatchPause) {
+				if next := s.Status(ctx, s.Reader, s.Consistency); next.Leader != "" || ctx.Err() == nil { // afterwards, all seem down
+					st = next
+				}
+			}
 			if st.Leader == "" {
 				return &console.Failure{Status: sim.StatusUnknown, Text: cmp.Or(noLeader(s, st),
 					"no known leader. Try again in a moment, or run "+s.Command("status")+" to see which nodes are running")}

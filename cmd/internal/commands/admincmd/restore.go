@@ -9,6 +9,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
+	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/cmd/internal/cluster/notes"
 	"github.com/parley-sim/parley/cmd/internal/cluster/proof"
@@ -104,14 +105,14 @@ func missingTarget(c *cli.Context) error {
 
 // namedBy returns the ids of the capitals that a flag names. The settings know most capitals;
 // for the others, it reads the backup.
-func namedBy(c *cli.Context, flag string, configs []*host.Config) []string {
+func namedBy(c *cli.Context, flag string, configs []*host.Config, piped *record.Backup) []string {
 	var ids []string
 	for _, x := range configs {
 		ids = append(append(ids, x.Capital), console.NamesOf(x.Peers, func(p host.Peer) string { return p.Capital })...)
 	}
 	words := strings.FieldsFunc(strings.Join(c.StringSlice(flag), ","), func(r rune) bool { return r == ',' })
 	if slices.ContainsFunc(words, func(word string) bool { return !slices.Contains(ids, word) }) {
-		if read, _ := host.Restore(nil, c.Args().First(), host.RestoreOptions{DryRun: true}); read.Record != nil { // the restore reports the error
+		if read, _ := host.Restore(nil, c.Args().First(), host.RestoreOptions{DryRun: true, Backup: piped}); read.Record != nil { // the restore reports the error
 			ids = append(ids, console.NamesOf(read.Record.State.Charter().Capitals, func(x terms.Capital) string { return x.ID })...)
 		}
 	}
@@ -123,7 +124,13 @@ func restore(e *console.Env, c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	without, readmit := namedBy(c, "without", configs), namedBy(c, "readmit", configs)
+	var piped *record.Backup
+	if c.Args().First() == "-" {
+		if piped, err = inputs.ReadBackup(e, "-"); err != nil {
+			return console.Usagef("restore: standard input: %v", err)
+		}
+	}
+	without, readmit := namedBy(c, "without", configs, piped), namedBy(c, "readmit", configs, piped)
 	if as := c.String("as"); as != "" && configs != nil { // PARLEY_AS and contexts do not count here: without --as, all capitals are restored
 		ids := console.NamesOf(configs, func(x *host.Config) string { return x.Capital })
 		if as = scenarios.MatchID(as, ids); !slices.Contains(ids, as) {
@@ -131,7 +138,7 @@ func restore(e *console.Env, c *cli.Context) error {
 		}
 		configs = slices.DeleteFunc(configs, func(x *host.Config) bool { return x.Capital != as && !slices.Contains(without, x.Capital) })
 	}
-	options := host.RestoreOptions{Replace: c.Bool("force"), DryRun: c.Bool("dry-run"), Without: without, Readmit: readmit}
+	options := host.RestoreOptions{Replace: c.Bool("force"), DryRun: c.Bool("dry-run"), Without: without, Readmit: readmit, Backup: piped}
 	done, err := host.Restore(configs, c.Args().First(), options)
 	for _, text := range done.Warnings {
 		e.PrintErr("parley: %s", text)

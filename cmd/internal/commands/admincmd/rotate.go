@@ -121,9 +121,8 @@ func rotateKey(ctx context.Context, e *console.Env, c *cli.Context, s *connect.S
 		if _, err := identity.SigningKeyFor(folder, next.PublicKey()); err != nil {
 			return err
 		}
-		defer e.PrintErr("parley: update your backup copy of %s, which now contains the new key.\n"+
-			"Then run %s: restoring an older backup would make the old key valid again",
-			filepath.Join(folder, "signing.key"), s.Command("backup", "-o", "FILE"))
+		defer e.PrintErr("parley: update your backup copy of %s, which now contains the new key",
+			filepath.Join(folder, "signing.key"))
 	}
 	return movecmd.PrintAnswer(e, c, s, move, answer)
 }

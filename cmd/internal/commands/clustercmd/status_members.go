@@ -33,14 +33,14 @@ func membersText(ctx context.Context, s *connect.Session, st *host.ConferenceSta
 	if err != nil || charter == nil {
 		return ""
 	}
+	cure := ""
 	if hasChanged {
-		first, err := reader.Record(ctx, 1, 1, node.Local)
-		if err != nil || len(first.Entries) == 0 {
+		next := connect.CharterForNewPlans(ctx, reader, list)
+		if next == nil {
 			return ""
 		}
-		founded := cmp.Or(first.Entries[0].Move.Charter, charter)
-		needs := connect.NeedsOf(charter.ForNewPlans(founded, list.Voting, connect.ExpelledOf(list.Capitals)))
-		notes += "New plans need: " + strings.Join(needs, "; ") + ".\n"
+		notes += "New plans need: " + strings.Join(connect.NeedsOf(next), "; ") + ".\n"
+		cure = s.CureText(next, list, "")
 	}
 	isCounted := func(id string) bool { return connect.HasVote(charter, list.Voting, id) }
 	if counted := console.Those(st.Network.Expelled, isCounted); len(counted) > 0 {
@@ -57,5 +57,5 @@ func membersText(ctx context.Context, s *connect.Session, st *host.ConferenceSta
 		agreed := cmp.Or(strings.Join(o.By, ", "), "nobody")
 		notes += fmt.Sprintf("Open proposal to %s (agreed: %s). %s\n", aim, agreed, connect.WouldNeed(*charter, list, &o))
 	}
-	return wording.Clean(notes) + "\n"
+	return wording.Clean(notes) + cure + "\n"
 }

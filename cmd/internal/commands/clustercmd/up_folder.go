@@ -5,6 +5,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/urfave/cli/v2"
 
@@ -81,7 +82,10 @@ func conference(ctx context.Context, e *console.Env, c *cli.Context) (*host.Conf
 			return made, nil, made.AllowFaults()
 		}
 	}
-	conference, err := host.OpenConference(folder)
+	conference, err := openToStart(folder, c.Bool("dev"))
+	if err == nil {
+		connect.WarnOfUnreadable(c, conference.Configs, conference.Unreadable)
+	}
 	err = connect.WithLostClusterAdvice(connect.WithRepairAdvice(err, folder), folder)
 	if err == nil && c.NArg() > 1 {
 		err = launch.CheckResume(conference, s, c.IsSet)
@@ -108,4 +112,13 @@ func conference(ctx context.Context, e *console.Env, c *cli.Context) (*host.Conf
 		}
 	}
 	return conference, s, nil
+}
+
+// openToStart accepts unreadable settings only if the cluster has been created, because that needs all nodes.
+func openToStart(folder string, dev bool) (*host.Conference, error) {
+	conference, err := host.OpenReadable(folder)
+	if err == nil && (dev || !slices.ContainsFunc(conference.Configs, (*host.Config).WasFounded)) {
+		return host.OpenConference(folder)
+	}
+	return conference, err
 }

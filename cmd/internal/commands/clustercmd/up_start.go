@@ -89,7 +89,7 @@ func awaitWritableWithout(ctx context.Context, c *host.Conference, failed []stri
 
 // stopAll stops the nodes that the cluster's directory has now, so also those that were admitted since the start.
 func stopAll(ctx context.Context, e *console.Env, atStart *host.Conference) error {
-	now, unread := host.OpenConference(atStart.Folder)
+	now, unread := host.OpenReadable(atStart.Folder)
 	if unread != nil {
 		now = atStart
 	}

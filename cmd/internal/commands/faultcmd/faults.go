@@ -107,7 +107,11 @@ func exampleOf(command string) string {
 // causeFault carries out a fault, and says what is now so.
 func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, kind model.FaultKind) error {
 	s.UseKeysOf(s.Configs)
-	conference, notAllowed := conferenceForFaults(s)
+	open := host.OpenConference
+	if kind == model.FaultRestart { // one node's settings do not keep the others from starting
+		open = host.OpenReadable
+	}
+	conference, notAllowed := conferenceForFaults(s, open)
 	known, err := s.ReadCharter(ctx)
 	if err != nil {
 		return cmp.Or(notAllowed, err)
@@ -162,11 +166,11 @@ func causeFault(ctx context.Context, e *console.Env, c *cli.Context, s *connect.
 }
 
 // conferenceForFaults returns the conference, if all its capitals allow faults.
-func conferenceForFaults(s *connect.Session) (*host.Conference, error) {
+func conferenceForFaults(s *connect.Session, open func(folder string) (*host.Conference, error)) (*host.Conference, error) {
 	if s.Folder == "" {
 		return nil, console.Usagef("injecting faults requires the whole cluster's directory; specify it with --data DIR")
 	}
-	conference, err := host.OpenConference(s.Folder)
+	conference, err := open(s.Folder)
 	if err != nil {
 		return nil, err
 	}

@@ -27,6 +27,9 @@ var errNoFolder = errors.New("the data directory is missing")
 func folderOf(conference *host.Conference, id string) (*host.Config, error) {
 	i := slices.IndexFunc(conference.Configs, func(x *host.Config) bool { return x.Capital == id })
 	if i < 0 {
+		if slices.Contains(slices.Concat(conference.WithoutSettings()), id) {
+			return nil, console.Usagef("cannot restart %s, because its settings cannot be read", id)
+		}
 		if err := host.CheckReadable(filepath.Join(conference.Folder, id)); err != nil {
 			return nil, err
 		}

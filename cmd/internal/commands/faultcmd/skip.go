@@ -62,7 +62,7 @@ func SkipLength(args []string) (terms.Duration, error) {
 }
 
 func skip(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, length terms.Duration) error {
-	conference, err := conferenceForFaults(s)
+	conference, err := conferenceForFaults(s, host.OpenConference)
 	if err != nil {
 		return err
 	}

@@ -54,6 +54,9 @@ func answerText(e *console.Env, c *cli.Context, s *connect.Session, m *terms.Mov
 		note(fmt.Sprintf("WARNING: the data file on %s's node was deleted, moved or replaced. "+
 			"Run %s now, then check %s.", m.Capital, s.Command("backup", "-o", "FILE"), s.Command("status")))
 	}
+	if m.Verb == terms.VerbPropose && a.Outcome == node.Recorded {
+		return row + notes.String() + e.Wrap(c, s.ReadCure(c.Context, m.Plan))
+	}
 	return row + notes.String()
 }
 

@@ -70,7 +70,11 @@ func TestAnUnreadableConfigDoesNotBlockTheOtherNodes(t *testing.T) {
 			t.Errorf("%s is still running, in process %d: %v", config.Capital, pid, err)
 		}
 	}
-	harness.WantText(t, inOwnProcess(m, 2, "up", "--detach"), file, "To repair")
+	for _, start := range []string{"up --detach", "restart"} {
+		harness.WantText(t, inOwnProcess(m, 2, strings.Fields(start)...), file, "To repair")
+		m.Want(0, "say meanwhile --as birch", "RECORDED")
+		inOwnProcess(m, 0, "down")
+	}
 	for _, command := range []string{"status", "status --json", "plans", "say hello --as birch --wait 100ms"} {
 		m.Want(2, command, file) // whatever else is wrong
 	}

@@ -81,13 +81,13 @@ func TestLinesThatPreventAnElection(t *testing.T) {
 	m.Want(0, "heal hill", want...)
 	m.Want(0, "heal hill --json", `"can_record": []`)
 	m.Eventually(0, "status", want...)
-	m.Want(3, "leader", want...)
+	m.Eventually(3, "leader", want...)
 	m.Eventually(3, "plans", want...)
 	if got := m.Eventually(3, "say Hello --as south", want...); strings.Contains(got, "--wait") {
 		t.Errorf("waiting cannot help, but is advised: %s", got)
 	}
 	m.Want(0, "crash lake")
-	m.Want(3, "leader", "Down: lake", "parley heal")
+	m.Eventually(3, "leader", "Down: lake", "parley heal")
 	m.Want(0, "heal")
 	m.Want(2, "chair lake", "lake's node is not responding", "parley restart")
 	m.Want(0, "say Hello --as south")

@@ -178,7 +178,7 @@ func TestUnknownOutcome(t *testing.T) {
 	harness.WantText(t, m.Do(3, "object", "truce", "--as", "kyiv", "--number", "2").Out, "NOT RECORDED", "definitely not recorded", "already used move number 2")
 	m.StopAll()
 	m.Do(3, "status", "--wait", "5s")
-	m.Do(3, "leader", "--wait", "5s")
+	m.Do(3, "leader", "--wait", "1s")
 	if text := m.Do(3, "record").Stderr; !strings.Contains(text, "The cluster is stopped") || strings.Contains(text, "dial") {
 		t.Errorf("the error of parley record must say how to start capitals, without technical words such as dial, got: %s", text)
 	}
