@@ -82,6 +82,8 @@ func (n *Node) hasCommittedIn(r *raft.Raft, term uint64) bool {
 
 // setTimeouts changes the timeouts of a running Raft.
 func (n *Node) setTimeouts(r *raft.Raft, heartbeat, election time.Duration) {
+	n.timeouts.Lock()
+	defer n.timeouts.Unlock()
 	if n.joining.holdsElections.Load() {
 		heartbeat, election = heldTimeout, heldTimeout
 	}
