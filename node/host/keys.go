@@ -39,16 +39,21 @@ func (h *Host) renewKey() {
 func (h *Host) recordNewerKey() error {
 	ctx, cancel := context.WithTimeout(h.ctx, taskTime)
 	defer cancel()
-	move := terms.Move{Verb: terms.VerbRekey}
+	move, hasLeft := terms.Move{Verb: terms.VerbRekey}, false
 	for _, consistency := range []node.Consistency{node.Local, node.Linearizable} { // its own record may only lag
 		var members []terms.Capital
-		_, err := h.node.Read(ctx, consistency, func(s *terms.State) { members, move.Time = s.Members(), s.Now() })
+		_, err := h.node.Read(ctx, consistency, func(s *terms.State) {
+			members, move.Time, hasLeft = s.Members(), s.Now(), s.HasLeft(h.config.Capital)
+		})
 		if err != nil {
 			return err
 		}
 		if move.Key, err = h.config.newerKey(members); err != nil || move.Key == nil {
 			return err
 		}
+	}
+	if hasLeft { // the rules would refuse the move
+		return errors.New("the capital has left the talks, and its key can be changed only after it returns")
 	}
 	if h.config.KeepsTime { // otherwise only the capitals' own moves advance the time
 		move.Time = max(move.Time, terms.Instant(h.node.Now().Unix()))
