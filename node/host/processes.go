@@ -389,9 +389,15 @@ func (c *Client) stall(ctx context.Context, machines []Machine) *Stall {
 // howToEnd says how to get a leader. A restore can lose moves, so it is the last resort.
 func (c *Conference) howToEnd(s *Stall) string {
 	when := "To continue with the longest record"
+	isElsewhere := func(id string) bool {
+		return !slices.ContainsFunc(c.nodes(), func(x *Config) bool { return x.Capital == id })
+	}
 	switch {
 	case s.BrokenLinks:
 		return "Check the network between the nodes, and run " + c.command("up", "") + " again"
+	case slices.ContainsFunc(s.Ahead, isElsewhere): // a restore from this directory would lack its moves
+		return fmt.Sprintf(`%s, stop all nodes, and restore them from the data directory of %s; see "parley restore --help"`,
+			when, strings.Join(s.Ahead, " or "))
 	case len(s.Down) > 0:
 		when = fmt.Sprintf("Start %s together with the others. If that data is lost", strings.Join(s.Down, " and "))
 	}

@@ -125,3 +125,15 @@ func TestNoQuorumOfNodesThatWaitInVain(t *testing.T) {
 		}
 	}
 }
+
+func TestARestoreUsesTheNonVoterThatIsAhead(t *testing.T) {
+	stall := &Stall{Waiting: []string{"kyiv"}, Ahead: []string{"oslo"}}
+	c := &Conference{Folder: "talks", Configs: []*Config{{Capital: "kyiv"}}}
+	if text := c.howToEnd(stall); !strings.Contains(text, "from the data directory of oslo") {
+		t.Errorf("oslo is on another machine, but the advice is: %s", text)
+	}
+	c.Configs = append(c.Configs, &Config{Capital: "oslo"})
+	if text := c.howToEnd(stall); !strings.Contains(text, "parley restore talks") {
+		t.Errorf("oslo is in the cluster's directory, but the advice is: %s", text)
+	}
+}

@@ -80,14 +80,16 @@ func (s *Session) DownText(n *host.Network) string {
 // is "" while healing the links may be enough.
 func (s *Session) RestoreText(n *host.Network) string {
 	b := n.BlockedElection
+	var ahead []string
 	if stall := n.Stall(); stall != nil {
+		ahead = stall.Ahead
 		b = &host.BlockedElection{Down: stall.Down, Lost: stall.Lost, BrokenLinks: stall.BrokenLinks}
 	}
 	lost := console.Those(n.Voters, func(id string) bool { return n.Hindrance(id) == host.LacksRecord })
 	if len(lost) < len(n.Voters) && !host.HasQuorumWithout(n.Voters, lost) {
 		b = &host.BlockedElection{Lost: lost}
 	}
-	if b == nil || b.BrokenLinks {
+	if b == nil || b.BrokenLinks || len(b.Down)+len(b.Lost)+len(ahead) == 0 {
 		return ""
 	}
 	when := "To continue with the other nodes' record"
@@ -100,12 +102,13 @@ func (s *Session) RestoreText(n *host.Network) string {
 	}
 	without := slices.Concat(b.Down, b.Lost)
 	steps := fmt.Sprintf("run %s, then %s, and then %s", s.folderCommand("down"), s.restoreCommand(without), s.folderCommand("up"))
-	if s.Folder == "" || s.hasRemoteNodes() {
-		how := "from their own directories"
-		if len(without) > 0 {
-			how = "with --without " + child.Quote(strings.Join(without, ","))
-		}
-		steps = "stop all nodes, and restore them " + how + `; see "parley restore --help"`
+	isElsewhere := func(id string) bool {
+		return !slices.ContainsFunc(s.Configs, func(x *host.Config) bool { return x.Capital == id })
+	}
+	if s.Folder == "" || s.hasRemoteNodes() || slices.ContainsFunc(ahead, isElsewhere) {
+		source := terse.Only(len(ahead) > 0, " from the data directory of "+strings.Join(ahead, " or "))
+		flag := terse.Only(len(without) > 0, " with --without "+child.Quote(strings.Join(without, ",")))
+		steps = "stop all nodes, and restore them" + source + flag + `; see "parley restore --help"`
 	}
 	return s.once(toRestore, when+", "+steps+".\n"+ifBackupIsLater+"use it as the source, and add --force.\n")
 }

@@ -18,3 +18,10 @@ func TestNoMajority(t *testing.T) {
 		}
 	}
 }
+
+func TestNoRestoreIsAdvisedIfNothingIsMissing(t *testing.T) {
+	n := &host.Network{BlockedElection: &host.BlockedElection{Candidates: []string{"a"}, Stale: []string{"b"}}}
+	if got := (&Session{Client: &host.Client{}, Config: &host.Config{}}).RestoreText(n); got != "" {
+		t.Errorf("no node is down, lost or ahead, but the advice is %q", got)
+	}
+}
