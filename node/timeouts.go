@@ -1,6 +1,7 @@
 package node
 
 import (
+	"errors"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -50,9 +51,9 @@ func (n *Node) adjustTimeouts(r *raft.Raft, e *RaftEvent) {
 // yieldFactor is how many times longer than usual a node waits before it stands again: see yieldAfterFailure.
 const yieldFactor = 5
 
-// yieldAfterFailure gives the other nodes time to win an election, if this one has stepped down without a commit.
-// Behind a slow link, it could otherwise win again and again, and lose its lease each time. Simulated nodes keep
-// Raft's own timing.
+// yieldAfterFailure gives the other nodes time to win an election, if this one has led twice without a commit.
+// Behind a slow link, it could otherwise win again and again, and lose its lease each time. After a single failure,
+// a pause would often delay the only node that can win. Simulated nodes keep Raft's own timing.
 func (w *watch) yieldAfterFailure(r *raft.Raft, e *RaftEvent) {
 	n := w.node
 	if n.cfg.CompareInterval == 0 {
@@ -63,21 +64,25 @@ func (w *watch) yieldAfterFailure(r *raft.Raft, e *RaftEvent) {
 	case w.isYielding && hasWaited:
 		w.isYielding = false
 		n.setTimeouts(r, n.cfg.HeartbeatTimeout, n.cfg.ElectionTimeout)
-	case e.State == raft.Follower.String() && w.ledIn != 0 && !n.hasCommittedIn(r, w.ledIn):
+	case e.State == raft.Follower.String() && w.ledIn != 0 && w.ledBefore != 0 && !n.hasCommittedSince(w.ledBefore, r.CommitIndex()):
 		w.isYielding = true
 		n.setTimeouts(r, yieldFactor*n.cfg.HeartbeatTimeout, yieldFactor*n.cfg.ElectionTimeout)
 	}
 	if e.State == raft.Leader.String() {
 		w.ledIn = e.RaftTerm
-	} else if e.Kind == EventState {
-		w.ledIn = 0
+	} else if e.Kind == EventState && w.ledIn != 0 {
+		w.ledBefore, w.ledIn = w.ledIn, 0
 	}
 }
 
-// hasCommittedIn reports whether this node knows of a committed entry of a Raft term, or of a later one.
-func (n *Node) hasCommittedIn(r *raft.Raft, term uint64) bool {
+// hasCommittedSince reports whether the last committed entry is of a Raft term, or of a later one. A compacted entry counts as such.
+func (n *Node) hasCommittedSince(term, commitIndex uint64) bool {
 	var last raft.Log
-	return n.stores.Log.GetLog(r.CommitIndex(), &last) == nil && last.Term >= term
+	err := n.stores.Log.GetLog(commitIndex, &last)
+	if errors.Is(err, raft.ErrLogNotFound) {
+		return commitIndex != 0
+	}
+	return err == nil && last.Term >= term
 }
 
 // setTimeouts changes the timeouts of a running Raft.

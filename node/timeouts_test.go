@@ -1,6 +1,7 @@
 package node
 
 import (
+	"io"
 	"slices"
 	"sync/atomic"
 	"testing"
@@ -69,4 +70,28 @@ func TestMoveAfterALeaderCrash(t *testing.T) {
 			t.Errorf("the leader sends %.1f heartbeats a second to each follower, want 4 to 6", perSecond)
 		}
 	})
+}
+
+func TestALeaderYieldsOnlyAfterItsSecondFailure(t *testing.T) {
+	store, config := raft.NewInmemStore(), raft.DefaultConfig()
+	config.LocalID, config.LogOutput = "kyiv", io.Discard
+	_, transport := raft.NewInmemTransport("kyiv")
+	r, err := raft.NewRaft(config, &raft.MockFSM{}, store, store, raft.NewInmemSnapshotStore(), transport) // it has no voters, so it stays idle
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer r.Shutdown()
+	w := &watch{node: &Node{cfg: DefaultConfig()}}
+	w.node.cfg.CompareInterval, w.node.stores.Log = time.Second, store
+	for term := uint64(1); term <= 3; term++ {
+		for _, state := range []raft.RaftState{raft.Candidate, raft.Leader, raft.Follower} {
+			w.yieldAfterFailure(r, &RaftEvent{Kind: EventState, State: state.String(), RaftTerm: term})
+		}
+		if yields := r.ReloadableConfig().HeartbeatTimeout > w.node.cfg.HeartbeatTimeout; yields != (term > 1) {
+			t.Errorf("after %d leaderships without a commit, it yields: %v", term, yields)
+		}
+	}
+	if !w.node.hasCommittedSince(3, 7) {
+		t.Error("an entry that has been compacted does not count as a commit")
+	}
 }

@@ -43,6 +43,7 @@ type watch struct {
 
 	// Used only on the goroutine of run: see yieldAfterFailure.
 	ledIn      uint64 // the Raft term in which this node leads; 0 if it does not
+	ledBefore  uint64 // the last Raft term in which it has stepped down as the leader, or 0
 	isYielding bool   // it waits longer than usual before it stands for election
 }
 
