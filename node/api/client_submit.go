@@ -39,7 +39,7 @@ func (c *Client) NextNumber(ctx context.Context) (uint64, error) {
 // text is amended while it waits. If the outcome is unknown, the answer has that version.
 //
 // If the capital vetoes or objects to a plan through the same node, a yes to that plan that was given
-// earlier and still waits is refused with the code [RefusedCancelled].
+// earlier and still waits is refused with the code [RefusedCancelled]. The same holds for a step or a report.
 func (c *Client) SubmitUntilKnown(ctx context.Context, move terms.Move) (MoveAnswer, error) {
 	now := time.Now()
 	return c.SubmitGivenAt(ctx, move, now, now)
@@ -63,8 +63,8 @@ func (c *Client) SubmitGivenAt(ctx context.Context, move terms.Move, given, bega
 		}
 		if err == nil && lacksVersion && move.Version == 0 && !tried {
 			var waited time.Duration
-			if tries > 1 || time.Since(began) > catchUpTime {
-				waited = time.Since(began)
+			if tries > 1 || ageOf(&move, began) > catchUpTime {
+				waited = ageOf(&move, began)
 			}
 			seen, err = c.versionSeen(ctx, move.Plan, waited)
 			move.Version = seen.Version
@@ -72,7 +72,7 @@ func (c *Client) SubmitGivenAt(ctx context.Context, move terms.Move, given, bega
 		if err == nil && assign && seen.Refusal == "" {
 			move.Number, err = c.NextNumber(ctx)
 			if err == nil && lacksVersion && move.Version == 0 { // the plan may have been proposed meanwhile
-				seen, err = c.versionSeen(ctx, move.Plan, time.Since(began))
+				seen, err = c.versionSeen(ctx, move.Plan, ageOf(&move, began))
 				move.Version = seen.Version
 			}
 		}
@@ -89,7 +89,7 @@ func (c *Client) SubmitGivenAt(ctx context.Context, move terms.Move, given, bega
 		}
 		if err == nil {
 			assign = false
-			answer, err = c.submit(ctx, move, tried, waitedSince(given))
+			answer, err = c.submit(ctx, move, tried, waitedSince(&move, given))
 			tried = tried || answer.MayBeRecorded
 		}
 		if answer.MayBeRecorded {
@@ -120,14 +120,28 @@ func (c *Client) SubmitGivenAt(ctx context.Context, move terms.Move, given, bega
 	}
 }
 
-func waitedSince(given time.Time) http.Header {
-	return http.Header{headerWaited: {strconv.FormatInt(max(0, time.Since(given).Microseconds()), 10) + "us"}}
+// ageOf returns how long a move has waited since a time.
+func ageOf(m *terms.Move, since time.Time) time.Duration {
+	return safeAge(m, time.Since(since), time.Since(since.Round(0)))
+}
+
+// safeAge chooses between the ages by two clocks. The monotonic one stops while the machine sleeps, and a yes must not
+// pass for later than it is. A no that does so only cancels more.
+func safeAge(m *terms.Move, monotonic, wall time.Duration) time.Duration {
+	if isNo(m) {
+		return monotonic
+	}
+	return max(monotonic, wall)
+}
+
+func waitedSince(m *terms.Move, given time.Time) http.Header {
+	return http.Header{headerWaited: {strconv.FormatInt(max(0, ageOf(m, given).Microseconds()), 10) + "us"}}
 }
 
 // tellWaiting tells the client's own node of a move that has not been sent, and returns why it is cancelled, or "".
 // Errors don't matter: releases up to 0.21.0 lack the route, and later ones check the move again when it is sent.
 func (c *Client) tellWaiting(ctx context.Context, move terms.Move, given time.Time) string {
-	a, _ := fetchWith[waitingAnswer](ctx, c, http.MethodPost, c.bases[0]+"/v1/waiting", waitedSince(given), requestFor(move))
+	a, _ := fetchWith[waitingAnswer](ctx, c, http.MethodPost, c.bases[0]+"/v1/waiting", waitedSince(&move, given), requestFor(move))
 	return a.Cancelled
 }
 

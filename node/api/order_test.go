@@ -131,8 +131,32 @@ func (n *cutOff) client() *Client { return NewClient(&http.Client{Transport: n},
 type givenMove struct {
 	terms.Move
 	at      time.Time
-	version int // of the plan at that time
+	version int    // of the plan at that time
+	about   string // the step or report that it confirms or denies
 	answer  MoveAnswer
+}
+
+// verify makes it a move that confirms or denies a step or a report.
+func (m *givenMove) verify(random *rand.Rand) {
+	m.Verb = []terms.Verb{terms.VerbConfirm, terms.VerbObject}[random.IntN(2)]
+	m.Plan, m.Against = []string{"peace", ""}[random.IntN(2)], []string{"", "london", "paris"}[random.IntN(3)]
+	if m.about = []string{"guns", "mines", "shots"}[random.IntN(3)]; m.about != "shots" {
+		m.Step = m.about
+		return
+	}
+	m.Incident = m.about
+	if m.Verb == terms.VerbConfirm && random.IntN(2) == 0 {
+		m.Verb, m.Plan = terms.VerbReport, "peace"
+	}
+}
+
+func (m *givenMove) isNo() bool { return m.Verb == terms.VerbVeto || m.Verb == terms.VerbObject }
+
+func (m *givenMove) isOnSame(other *givenMove) bool {
+	if m.about == "" {
+		return other.about == "" && m.Plan == other.Plan
+	}
+	return m.about == other.about && (m.Against == other.Against || m.Against == "" || other.Against == "")
 }
 
 // giveMoves lets several clients of the capital make a move each, at random times, and waits for their answers.
@@ -141,9 +165,12 @@ func (n *cutOff) giveMoves(t *testing.T, random *rand.Rand) []*givenMove {
 		terms.VerbObject, terms.VerbObject, terms.VerbVeto}
 	var moves []*givenMove
 	var clients sync.WaitGroup
+	verifies := random.IntN(3) == 0
 	for i := range 2 + random.IntN(5) {
 		m := &givenMove{Move: terms.Move{Verb: verbs[random.IntN(len(verbs))], Plan: "peace", Text: fmt.Sprint("move ", i)}}
 		switch {
+		case verifies && random.IntN(6) > 0:
+			m.verify(random)
 		case random.IntN(6) == 0:
 			m.Plan = "other"
 		case isYes(&m.Move):
@@ -172,7 +199,7 @@ func (n *cutOff) giveMoves(t *testing.T, random *rand.Rand) []*givenMove {
 // another capital may amend the plan, and the node may restart.
 func TestAWaitingMoveNeverOverrulesALaterOne(t *testing.T) {
 	cancelledAfterSending := map[bool]int{}
-	for seed := range uint64(400) {
+	for seed := range uint64(600) {
 		synctest.Test(t, func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 1))
 			n := newCutOff(t, seed, time.Duration(random.IntN(5000))*time.Millisecond, time.Duration(5+random.IntN(10))*time.Second)
@@ -191,7 +218,7 @@ func TestAWaitingMoveNeverOverrulesALaterOne(t *testing.T) {
 			for _, yes := range moves {
 				isCancelled, hasLaterNo := yes.answer.Code == RefusedCancelled, false
 				for _, no := range moves {
-					if isNo(&yes.Move) || !isNo(&no.Move) || no.Plan != yes.Plan || !no.at.After(yes.at) {
+					if yes.isNo() || !no.isNo() || !no.isOnSame(yes) || !no.at.After(yes.at) {
 						continue
 					}
 					hasLaterNo = true
@@ -245,13 +272,64 @@ func TestOnlyAStatedAgeCancelsANumberedMove(t *testing.T) {
 				if restarts {
 					n.start()
 				}
-				r := httptest.NewRequest("POST", "/v1/moves", strings.NewReader(`{"verb":"consent","plan":"peace","version":1,"number":2}`))
-				r.Header = http.Header{"Content-Type": {"application/json"}, headerWaited: {waited}}
-				w := httptest.NewRecorder()
-				if n.handler.ServeHTTP(w, r); !strings.Contains(w.Body.String(), want) {
-					t.Errorf("with the age %s (restart: %v), got %s; want %s", cmp.Or(waited, "left out"), restarts, w.Body, want)
+				got := n.post(t.Context(), "/v1/moves", waited, `{"verb":"consent","plan":"peace","version":1,"number":2}`)
+				if !strings.Contains(got, want) {
+					t.Errorf("with the age %s (restart: %v), got %s; want %s", cmp.Or(waited, "left out"), restarts, got, want)
 				}
 			})
+		}
+	}
+}
+
+// post submits a move without a client's retries, and returns the response.
+func (n *cutOff) post(ctx context.Context, path, waited, move string) string {
+	r := httptest.NewRequestWithContext(ctx, "POST", path, strings.NewReader(move))
+	r.Header = http.Header{"Content-Type": {"application/json"}, headerWaited: {waited}}
+	w := httptest.NewRecorder()
+	n.handler.ServeHTTP(w, r)
+	return w.Body.String()
+}
+
+func TestAVetoThatPassesAStandInCancelsOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := newCutOff(t, 1, time.Hour, time.Hour)
+		_, _ = n.client().Submit(t.Context(), standIn(1))
+		for _, isRetry := range []bool{false, true} {
+			time.Sleep(time.Minute)
+			n.post(t.Context(), "/v1/moves", "", `{"verb":"veto","plan":"peace","number":1}`)
+			got := n.post(t.Context(), "/v1/waiting", "30s", `{"verb":"consent","plan":"peace"}`)
+			if strings.Contains(got, "cancelled") == isRetry {
+				t.Errorf("a consent before the veto (a retry: %v) got %s", isRetry, got)
+			}
+		}
+	})
+}
+
+func TestTheRetryOfAVetoCancelsNoLaterConsent(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := newCutOff(t, 1, time.Hour, time.Hour)
+		n.submit = func(terms.Move) (node.Receipt, error, bool) {
+			return node.Receipt{Outcome: node.Unknown, MayBeRecorded: true, InDoubt: true, Number: 1}, node.ErrUnknown, true
+		}
+		for _, move := range []string{`{"verb":"veto","plan":"peace"}`, `{"verb":"veto","plan":"peace","number":1}`} {
+			time.Sleep(time.Minute)
+			if got := n.post(t.Context(), "/v1/moves", "", move); !strings.Contains(got, `"unknown"`) {
+				t.Fatalf("%s got %s; want an unknown outcome", move, got)
+			}
+		}
+		if got := n.post(t.Context(), "/v1/waiting", "30s", `{"verb":"consent","plan":"peace"}`); strings.Contains(got, "cancelled") {
+			t.Errorf("a consent between the veto and its retry got %s", got)
+		}
+	})
+}
+
+func TestAYesAgesWhileItsClientSleeps(t *testing.T) {
+	for _, c := range []struct {
+		verb       terms.Verb
+		wall, want time.Duration
+	}{{terms.VerbConsent, time.Hour, time.Hour}, {terms.VerbConsent, -time.Hour, time.Second}, {terms.VerbVeto, time.Hour, time.Second}} {
+		if got := safeAge(&terms.Move{Verb: c.verb, Plan: "peace"}, time.Second, c.wall); got != c.want {
+			t.Errorf("%s after 1s, or %v by the wall clock, has the age %v; want %v", c.verb, c.wall, got, c.want)
 		}
 	}
 }

@@ -93,7 +93,7 @@ func New(capital Capital, o Options) (all, probes http.Handler) {
 
 func newServer(capital Capital, o Options) *server {
 	s := &server{capital: capital, opt: o, requests: &requestCounter{byClient: map[string]int{}}, streams: &requestCounter{byClient: map[string]int{}}}
-	s.order.since, s.order.nos = time.Now(), map[string]givenNo{}
+	s.order.since, s.order.nos = time.Now(), map[subject]givenNo{}
 	if o.Restarted {
 		s.atStart = capital.Stats()
 	}
