@@ -93,9 +93,6 @@ func confirmLength(ctx context.Context, e *console.Env, c *cli.Context, s *conne
 // chooseLength writes a length into a move that has none, so that the move cannot agree to a later request.
 // It returns a console.Failure if the view does not tell which length is meant.
 func chooseLength(ctx context.Context, c *cli.Context, s *connect.Session, own *api.Client, view *ownView, m *terms.Move) error {
-	if view.err != nil {
-		return view.err
-	}
 	var record []terms.Entry
 	for from := uint64(1); from > 0; {
 		page, err := own.Record(ctx, from, 0, node.Local)
@@ -109,16 +106,21 @@ func chooseLength(ctx context.Context, c *cli.Context, s *connect.Session, own *
 		m.For, m.Until = record[at].Move.For, record[at].Move.Until
 		return nil
 	}
+	if view.err != nil {
+		return view.err
+	}
 	record = record[:min(uint64(len(record)), view.state.Sequence)]
 	refuse := func(format string, args ...any) error {
 		return &console.Failure{Status: sim.StatusFailed, Text: "extend: nothing was sent for " + m.Capital + ", because " + fmt.Sprintf(format, args...)}
 	}
 	const addFor = "Add --for with the duration that you mean"
-	length, requests := view.requested(m), lengthsAsked(record, m)
+	length, requests := requested(&view.state, m), lengthsAsked(record, m)
 	_, hasPlan := connect.PlanIn(&view.state, m.Plan)
 	switch {
 	case m.Step == "" && !hasPlan:
 		return refuse("its node has no plan %q\nCheck the plan's name. If it is right, add --for with the duration that you mean", m.Plan)
+	case view.later != nil && requested(view.later, m) != length:
+		return refuse("the request to extend has changed since the command began\n%s", addFor)
 	case length == terms.Moment{}:
 		if length.After = view.fixedDuration(record, m, s.Charter.Zone); length.After == 0 {
 			return refuse("its node has no request to agree to, and no fixed duration applies\n%s, such as --for 30d", addFor)
@@ -126,8 +128,8 @@ func chooseLength(ctx context.Context, c *cli.Context, s *connect.Session, own *
 	case len(requests) > 1:
 		return refuse("the requests differ:\n%s%s. To agree to the latest request, use --for %s",
 			requestsText(s, requests), addFor, child.Quote(length.String()))
-	case len(requests) == 1 && view.began != 0 && requests[0].Time > view.began:
-		return refuse("this request came after the command began:\n%s%s", requestsText(s, requests), addFor)
+	case view.isLate:
+		return refuse("its node answered late, and may have received this request after the command began:\n%s%s", requestsText(s, requests), addFor)
 	}
 	m.For, m.Until = length.After, length.At
 	return nil
