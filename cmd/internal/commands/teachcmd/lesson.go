@@ -36,7 +36,7 @@ func LessonCommand(e *console.Env) *cli.Command {
 			&cli.StringSliceFlag{Name: "exercise", Usage: "report: grade only exercise `N`, a puzzle such as P3, " +
 				"or a set such as 3,P1-P7; can be repeated. For a custom exercise, " +
 				"pass its directory (once per version) to grade against your own copy"},
-			&cli.IntFlag{Name: "students-at", DefaultText: "inferred", Usage: "report: the students' directories are " +
+			&cli.IntFlag{Name: "students-at", DefaultText: "1, if unambiguous", Usage: "report: the students' directories are " +
 				"at level `N`: 1 for DIR/ana, 2 for DIR/section/ana"},
 			&cli.StringFlag{Name: "junit", Usage: "report: write JUnit XML to file `F`"},
 			&cli.StringFlag{Name: "csv", Usage: "report: write the grades as CSV to file `F`"},

@@ -18,7 +18,6 @@ var (
 )
 
 // exercisesToMark reads the values of --exercise: the exercises to report, or nil for all, and the teacher's own.
-// Her own exercises alone select nothing, but they join a selection.
 func exercisesToMark(values []string) (set, originals []*exercises.Lesson, err error) {
 	for _, value := range values {
 		own, notLoaded := lesson.Load(value)
@@ -34,9 +33,6 @@ func exercisesToMark(values []string) (set, originals []*exercises.Lesson, err e
 			return nil, nil, err
 		}
 		set = append(set, listed...)
-	}
-	if set == nil {
-		return nil, originals, nil
 	}
 	return slices.Concat(set, originals), originals, nil
 }

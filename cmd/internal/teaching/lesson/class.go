@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -20,13 +19,7 @@ func Class(all []Summary) []chart.Section {
 	points := chart.Section{Heading: "Points per exercise"}
 	failed := chart.Section{Heading: "Not graded"}
 	best := bestWork(all)
-	byExercise := map[string]Summary{}    // any work in each exercise
-	files := map[string]map[string]bool{} // by student: the files from the workbench, and the folders that have the same exercise as other work
-	type savedFile struct {
-		student    string
-		hasPuzzles bool
-	}
-	first := map[savedFile]string{}
+	byExercise := map[string]Summary{} // any work in each exercise
 	for _, g := range all {
 		if g.Error != "" && !g.inDownload {
 			where := g.Folder
@@ -42,36 +35,11 @@ func Class(all []Summary) []chart.Section {
 		if g.Lesson != 0 || g.ID != "" {
 			byExercise[g.column()] = g
 		}
-		if files[g.Student] == nil {
-			files[g.Student] = map[string]bool{}
-		}
-		if filepath.Ext(g.Folder) == ".json" && !g.inDownload && !g.absent {
-			kind := savedFile{g.Student, isPuzzle(g.Lesson)}
-			first[kind] = cmp.Or(first[kind], g.Folder)
-			if !kind.hasPuzzles || first[kind] != g.Folder { // one file of puzzles beside other work is no namesake's
-				files[g.Student][g.Folder], files[g.Student][first[kind]] = true, true
-			}
-		}
-		if b := best[g.Student][g.column()]; b.Folder != g.Folder {
-			files[g.Student][g.Folder], files[g.Student][b.Folder] = true, true
-		}
 	}
 	numbers := slices.SortedFunc(maps.Keys(byExercise), func(a, b string) int {
 		return cmp.Or(byExercise[a].Lesson-byExercise[b].Lesson, strings.Compare(a, b))
 	})
 	points.Blocks = pointTables(best, numbers)
-	for _, student := range slices.Sorted(maps.Keys(files)) {
-		if n := len(files[student]); n > 1 {
-			of := map[bool]string{true: "both", false: "all"}[n == 2]
-			note := fmt.Sprintf("%s: found %d files with this student name and used the highest score from %s. "+
-				"If these are different students, change the name in one file.", student, n, of)
-			if paths := slices.Sorted(maps.Keys(files[student])); slices.ContainsFunc(paths, func(path string) bool { return filepath.Ext(path) != ".json" }) {
-				note = fmt.Sprintf("%s: found multiple submissions (%s) and used the highest score. "+
-					"If these are different students, %s.", student, text.Join(paths, "and"), howToSeparate(student, all))
-			}
-			points.Blocks = append(points.Blocks, chart.Para{Text: note, Look: chart.Unsure})
-		}
-	}
 	points.Blocks = append(points.Blocks, skippedFiles(all)...)
 	sections := []chart.Section{points, remarks(best, numbers), failed}
 	var puzzles []*exercises.Lesson
@@ -89,20 +57,6 @@ func Class(all []Summary) []chart.Section {
 	}
 	sections = append(sections, firstAnswers(puzzles, best))
 	return slices.DeleteFunc(append(sections, ownExercises(all)), func(s chart.Section) bool { return len(s.Blocks) == 0 })
-}
-
-// howToSeparate says what to do if a student's row has the work of several students.
-func howToSeparate(student string, all []Summary) string {
-	for _, g := range all {
-		if g.Student == student && g.classLevel > 0 {
-			return fmt.Sprintf("use --students-at %d", g.classLevel)
-		}
-	}
-	advice := "put each student's work in a directory named after them"
-	if !slices.ContainsFunc(all, func(g Summary) bool { return g.isLevelGiven }) {
-		advice += ", and give its level with --students-at"
-	}
-	return advice
 }
 
 // skippedFiles names the files that were taken for the teacher's, because one of them can be a student's.

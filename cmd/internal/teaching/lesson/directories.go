@@ -122,21 +122,39 @@ func (k *marker) gradeZip(top string, zip entry) {
 		return ok && !isInHiddenEntry(top, e.path)
 	}
 	entries = leavesOf(b.expand(entries[1:], isSent)) // the first is the zip itself, whose name is no student's
+	if dir := soleDir(zip, entries); dir != "" && absolute(zip.path) == absolute(top) {
+		k.wrapsZip[absolute(dir)] = true
+		if k.StudentsAt == 0 {
+			top = dir
+		}
+	}
 	isDownload := slices.ContainsFunc(entries, isSent)
 	entries = slices.DeleteFunc(entries, func(e entry) bool { return isSent(e) && k.add(zip.path, e) })
 	pieces, rest := b.piecesIn(entries)
 	if hasStrays := k.addStrays(top, rest); len(pieces) == 0 && !hasStrays && !isDownload {
 		pieces = []piece{{path: zip.path, err: noWorkIn(rest)}}
 	}
-	from := 0
-	if absolute(zip.path) == absolute(top) {
-		from = len(zip.path) + 1
-	}
 	for _, p := range pieces {
-		if g := k.report(top, &p, b); p.beside != nil && g.ID != "" {
-			g.place = withoutZips(ownersZip(&p, pieces, from))
+		k.report(top, &p, b)
+	}
+}
+
+// soleDir returns the directory that has all the visible contents of a zip, or "" if there is none or it is an exercise.
+func soleDir(zip entry, entries []entry) (dir string) {
+	for _, e := range entries {
+		name, rest, _ := strings.Cut(strings.TrimPrefix(e.path, zip.path+"/"), "/")
+		if isHiddenName(name) {
+			continue
+		}
+		dir = cmp.Or(dir, name)
+		if name != dir || rest == "" || rest == StateFile || zipInPath.MatchString(name) {
+			return ""
 		}
 	}
+	if dir == "" {
+		return ""
+	}
+	return filepath.Join(zip.path, dir)
 }
 
 func (k *marker) openZip(zip entry, b *budget) ([]entry, error) {
@@ -152,7 +170,7 @@ func (k *marker) openZip(zip entry, b *budget) ([]entry, error) {
 	return b.list(zip, f, info.Size())
 }
 
-// report grades a piece of work and adds its summary. The student's name is preliminary: see nameOwners.
+// report grades a piece of work and adds its summary. The student is named later, by nameOwners.
 func (k *marker) report(top string, p *piece, b *budget) *Summary {
 	if isInHiddenEntry(top, p.path) && !hasProgress(top) {
 		p = &piece{path: p.path, err: errHidden}
@@ -161,9 +179,6 @@ func (k *marker) report(top string, p *piece, b *budget) *Summary {
 	g.Folder, g.top = filepath.FromSlash(p.path), top
 	if g.Folder == filepath.Clean(top) {
 		g.Folder = top
-	}
-	if p.folder != nil && !g.isSaved {
-		g.Student = filepath.Base(filepath.Dir(absolute(g.Folder)))
 	}
 	k.all = append(k.all, g)
 	return &k.all[len(k.all)-1]

@@ -76,3 +76,29 @@ func resolved(file string) string {
 
 // isWithin reports whether a path is a directory, or is below it.
 func isWithin(path, dir string) bool { return path == dir || childTowards(dir, path) != "" }
+
+func hasProgress(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, StateFile))
+	return err == nil
+}
+
+// exercisesIn returns the folders of exercises at any depth inside a folder.
+func exercisesIn(dir string) (found []string) {
+	list, _ := os.ReadDir(dir) // a file has none
+	for _, e := range list {
+		found = append(found, exercisesAt(filepath.Join(dir, e.Name()), e)...)
+	}
+	return found
+}
+
+// exercisesAt is like exercisesIn, and includes the path itself. It does not search below a link,
+// which can lead in a circle.
+func exercisesAt(path string, e os.DirEntry) (found []string) {
+	if hasProgress(path) {
+		found = append(found, path)
+	}
+	if e.IsDir() {
+		found = append(found, exercisesIn(path)...)
+	}
+	return found
+}

@@ -305,7 +305,7 @@ func (f *Folder) WriteSolution() (dir string, err error) {
 // OpenAll opens what a student has handed in: the folder of an exercise, or a file that the
 // workbench has saved, with one exercise or more. If this file does not contain the student's name,
 // [Folder.Student] is the name of the file without ".json". For a folder, [Folder.Student] is the
-// name of the parent folder: see also [NameStudents].
+// name of the parent folder.
 func OpenAll(path string) ([]*Folder, error) {
 	if info, err := os.Stat(path); err != nil || info.IsDir() {
 		f, err := Open(path)

@@ -34,7 +34,8 @@ type Marking struct {
 	Programs bool
 
 	// StudentsAt is the level of the students' directories below each path: 1 for class/ana, and 2 for
-	// class/section/ana. A zip counts as a directory. With 0, the level is inferred from the layout.
+	// class/section/ana. A zip counts as a directory. With 0, each entry of a class's directory is one student,
+	// a zip's sole top directory is skipped, and an entry that could be several students is an error.
 	StudentsAt int
 }
 
@@ -49,17 +50,20 @@ type marker struct {
 	zips    []*os.File         // open until all is graded
 	strays  []stray
 	skipped []string // the paths that were taken for the teacher's own
+
+	wrapsZip map[string]bool // the absolute paths of the sole top directories of the named zips
 }
 
 // GradeAll grades all that a class has handed in below some paths: directories of exercises, saved files, the same
 // in zips, and downloads of Moodle and Canvas, zipped or not. A student in a download has one summary for
 // each exercise, or else one with the reason why there is none. Elsewhere, each copy of an exercise has a summary,
-// and so has each hand-in that cannot be read. The error is that of the context, or says that StudentsAt is negative.
+// and so has each hand-in that cannot be read. The error is that of the context, or says that StudentsAt is negative
+// or that the layout leaves open whose work something is.
 func (m Marking) GradeAll(ctx context.Context, paths []string) ([]Summary, error) {
 	if m.StudentsAt < 0 {
 		return nil, inputf("the students' level must not be negative (got %d)", m.StudentsAt)
 	}
-	k := &marker{Marking: m, ctx: ctx, sent: map[sender][]entry{}, where: map[sender]string{}}
+	k := &marker{Marking: m, ctx: ctx, sent: map[sender][]entry{}, where: map[sender]string{}, wrapsZip: map[string]bool{}}
 	defer func() {
 		for _, f := range k.zips {
 			_ = f.Close() // it was only read
@@ -68,8 +72,17 @@ func (m Marking) GradeAll(ctx context.Context, paths []string) ([]Summary, error
 	for _, top := range paths {
 		k.gradePath(top)
 	}
-	k.nameOwners(paths)
+	if err := cmp.Or(ctx.Err(), k.nameOwners()); err != nil {
+		return nil, err
+	}
+	outside := len(k.all) // of downloads
 	k.gradeSenders()
+	tellNamesakesApart(k.all)
+	noteCopies(k.all[:outside])
+	if k.StudentsAt > 0 { // otherwise a student's own copy could be taken for a classmate's
+		noteSameWork(k.all[:outside])
+	}
+	noteSameWork(k.all[outside:])
 	for i := range k.all {
 		k.all[i].skipped = k.skipped
 	}
@@ -107,27 +120,16 @@ func (k *marker) gradeSenders() {
 			k.senders[i], k.sent[group], k.where[group] = group, files, k.where[who]
 		}
 	}
-	first, shared := map[sender]string{}, map[string]bool{} // shared: two students in one download have this name
 	for _, who := range k.senders {
-		key := sender{download: who.download, name: who.name}
-		if id, known := first[key]; known && id != who.id {
-			shared[who.name] = true
-		}
-		first[key] = who.id
-	}
-	var rows []Summary
-	for _, who := range k.senders {
-		name := who.name
-		if shared[name] {
-			name += " (" + who.id + ")"
+		owner := who.name + "_" + who.id // the same in every download from Canvas
+		if who.id == "" {
+			owner = absolute(k.where[who])
 		}
 		for _, g := range k.gradeSender(who) {
-			g.Student, g.StudentID, g.Folder, g.inDownload = name, who.id, k.where[who], true
-			rows = append(rows, g)
+			g.Student, g.StudentID, g.Folder, g.owner, g.inDownload = who.name, who.id, k.where[who], owner, true
+			k.all = append(k.all, g)
 		}
 	}
-	noteSameWork(rows)
-	k.all = append(k.all, rows...)
 }
 
 // noteSameWork adds a remark to checked work of which a classmate has an exact copy.
@@ -220,8 +222,8 @@ func (g *Summary) noteOtherName(student string) {
 	}
 }
 
-// grade grades a piece of work. b can be nil for a piece with an error.
-func (k *marker) grade(p *piece, b *budget) Summary {
+// gradeAsNamed grades the files that [fileNamed] chooses.
+func (k *marker) gradeAsNamed(p *piece, b *budget) Summary {
 	f, err, version := p.folder, p.err, ""
 	if err != nil {
 		err = &InputError{err}

@@ -356,7 +356,7 @@ func TestExercise9NeedsNoGo(t *testing.T) {
 
 func TestARemarkNamesCopiesThatAreNotGraded(t *testing.T) {
 	l, work, _ := quickExercise()
-	sent := work.and(files{"answers.yaml": "outcome:", "answers (2).yaml": work["answers.yaml"], "final/talks.yaml": "x"})
+	sent := work.and(files{"answers.yaml": "outcome: adopted", "answers (2).yaml": work["answers.yaml"], "final/talks.yaml": "x"})
 	download := files{"all.zip": sent.named("Ana Li_7_assignsubmission_file/").zipped()}
 	all := mark(t, filepath.Join(download.write(t), "all.zip"), l)
 	const want = "other copies were not graded: final/talks.yaml, answers (2).yaml"

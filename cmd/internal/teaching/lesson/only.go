@@ -66,7 +66,7 @@ func OnlyExercise(all []Summary, l *exercises.Lesson) []Summary {
 	return rows
 }
 
-// noteUncounted names the copies that lose their rows to this one, because they may be other students' work.
+// noteUncounted names the copies that lose their rows to this one.
 func (g *Summary) noteUncounted(copies []string) {
 	others := slices.DeleteFunc(copies, func(folder string) bool { return folder == g.Folder })
 	if len(others) > 0 {

@@ -1,127 +1,119 @@
 package lesson
 
 import (
+	"cmp"
 	"fmt"
-	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
-
-	"github.com/parley-sim/parley/sim/text"
 )
 
-// This file gives each hand-in outside of downloads to a student. Its owner is that student's directory or,
-// for a file beside the students' directories, the file itself. Owners are paths as unpacked returns them.
-
-const askForLevel = "use --students-at to say at which level the students' directories are"
+// This file gives each hand-in outside of downloads to a student. Its owner is the absolute path of that student's
+// directory or zip or, for a file beside these, of the file itself.
 
 // roster knows where the students' directories are.
 type roster struct {
-	level         int               // see Marking.StudentsAt
-	owners        map[string]string // of the directories of students and of exercises
-	holdsStudents map[string]bool
+	level      int               // see Marking.StudentsAt
+	isExercise map[string]bool   // by absolute path
+	alone      map[string]string // the owner of each named path that has the work of only one student
 }
 
 func rosterOf(all []Summary, level int) roster {
-	r := roster{level, map[string]string{}, map[string]bool{}}
+	r := roster{level, map[string]bool{}, map[string]string{}}
+	byTop := map[string][]Summary{}
 	for _, g := range all {
-		if g.owner == "" {
-			continue
+		if g.ID != "" {
+			byTop[g.top] = append(byTop[g.top], g)
+			r.isExercise[absolute(g.Folder)] = !g.isSaved
 		}
-		r.owners[g.owner], r.owners[unpacked(g.Folder)] = g.owner, g.owner
-		for dir := filepath.Dir(g.owner); !r.holdsStudents[dir]; dir = filepath.Dir(dir) {
-			r.holdsStudents[dir] = true
+	}
+	if level == 0 {
+		for top, work := range byTop {
+			r.alone[top] = r.soleOwner(absolute(top), work)
 		}
 	}
 	return r
 }
 
+// soleOwner returns the student's directory if a named path is an exercise, or has only directories that are named
+// after their exercises. For a class, it returns "".
+func (r roster) soleOwner(top string, work []Summary) string {
+	at := slices.IndexFunc(work, func(g Summary) bool { return !g.isSaved })
+	if at < 0 {
+		return ""
+	}
+	owner := beforeRenaming(top, r.isExercise)
+	for isNamedFor(owner, work[at].exercise) && owner != filepath.Dir(owner) {
+		owner = filepath.Dir(owner)
+	}
+	name := filepath.Base(withoutZips(owner))
+	for _, g := range work {
+		file := absolute(g.Folder)
+		for dir := top; !r.isExercise[dir] && dir != file; {
+			dir = cmp.Or(childTowards(dir, file), file)
+			isHers := isNamedFor(beforeRenaming(dir, r.isExercise), g.exercise)
+			if g.isSaved && dir == file {
+				isHers = couldBe(g.Student, name) || couldBe(name, g.Student)
+			}
+			if !isHers {
+				return ""
+			}
+		}
+	}
+	return owner
+}
+
 // ownerOf returns the owner of a path below one that the teacher has named.
 func (r roster) ownerOf(top, file string) string {
-	dir, levels := unpacked(top), levelsBelow(top, file)
-	if r.level > 0 {
-		return filepath.Join(dir, filepath.Join(levels[:min(r.level, len(levels))]...))
+	owner, file := absolute(top), absolute(file)
+	if r.level == 0 {
+		entry := cmp.Or(childTowards(owner, file), owner)
+		return cmp.Or(r.alone[top], beforeRenaming(entry, r.isExercise))
 	}
-	for around := unpacked(file); around != filepath.Dir(around); around = filepath.Dir(around) {
-		if owner := r.owners[around]; owner != "" && !r.holdsStudents[around] {
-			return owner
-		}
+	for i := 0; i < r.level && owner != file; i++ {
+		owner = cmp.Or(childTowards(owner, file), file)
 	}
-	for _, name := range levels {
-		dir = filepath.Join(dir, name)
-		if !r.holdsStudents[dir] && !isOnlyForWork(name) {
-			break
-		}
-	}
-	return dir
+	return owner
 }
 
-// isOnlyForWork reports whether a name is one such as lesson-1 or week2, which cannot be a login.
-func isOnlyForWork(name string) bool {
-	return namedForWork.MatchString(name) && !likeLogin.MatchString(name)
-}
-
-// nameOwners names the student of each summary, and adds the remarks that depend on it.
-func (k *marker) nameOwners(paths []string) {
-	if k.StudentsAt == 0 {
-		tops := slices.Clone(paths)
-		for _, top := range paths {
-			tops = append(tops, withoutZips(top))
-		}
-		NameStudents(k.all, tops)
-	}
+// nameOwners names the student of each summary. It returns an error if the layout leaves that open.
+func (k *marker) nameOwners() error {
 	r := rosterOf(k.all, k.StudentsAt)
 	for i := range k.all {
-		if g := &k.all[i]; g.owner == "" {
-			g.owner = r.ownerOf(g.top, g.Folder)
-		}
+		g := &k.all[i]
+		g.owner = r.ownerOf(g.top, g.Folder)
+		k.nameOwner(g)
 	}
-	for i := range k.all {
-		k.nameOwner(&k.all[i])
+	if err := k.checkOwners(r); err != nil {
+		return err
 	}
-	joinPuzzles(k.all)
 	k.reportStrays(r)
-	k.noteMerges()
-	if k.StudentsAt == 0 {
-		k.notePossibleSections(r)
-	} else {
-		for _, top := range paths {
-			k.noteZippedClass(top)
-		}
-	}
-	noteCopies(k.all)
-	if k.StudentsAt > 0 { // otherwise a student's own copy could be taken for a classmate's
-		noteSameWork(k.all)
-	}
+	return k.joinLooseFiles()
 }
 
 func (k *marker) nameOwner(g *Summary) {
-	name := filepath.Base(g.owner)
-	g.isLevelGiven = k.StudentsAt > 0
-	switch {
-	case g.ID == "":
+	if g.ID == "" {
 		g.Student = k.nameOfUngraded(g, g.isOwnOwner() && isHandInName(g.Folder))
-	case g.isSaved && g.isOwnOwner():
-	case k.StudentsAt > 0:
-		g.Student = name
-		g.noteOtherName(name)
-		if len(levelsBelow(g.top, g.Folder)) < k.StudentsAt {
-			g.note(fmt.Sprintf("check whose work %s is: it is above the level that --students-at names", g.Folder))
-		} else if name == g.ID || isOnlyForWork(name) {
-			const remark = "check whose work %s is: the directory at the level of --students-at is %s. " +
-				"If that is not the student's directory, move theirs to this level"
-			g.note(fmt.Sprintf(remark, g.Folder, name))
-		}
-	case !g.isSaved: // NameStudents has named it
-	case k.isSavedByOwner(g):
-		g.Student = name
-	default:
-		g.note("the student's name was taken from the saved file. To take it from a directory, " + askForLevel)
+		return
+	}
+	if g.isLooseFile() {
+		return
+	}
+	g.Student = filepath.Base(withoutZips(g.owner))
+	if !couldBe(g.Student, g.typedName) { // the directory ana can be Ana Li's
+		g.noteOtherName(g.Student)
+	}
+	if len(levelsBelow(g.top, g.Folder)) < k.StudentsAt {
+		g.note(fmt.Sprintf("check whose work %s is: it is above the level that --students-at names", g.Folder))
+	} else if g.Student == g.ID || namedForWork.MatchString(g.Student) {
+		g.note(fmt.Sprintf("check whose work %s is: the directory at the students' level is %s", g.Folder, g.Student))
 	}
 }
 
 // isOwnOwner reports whether no student's directory is around the work.
-func (g *Summary) isOwnOwner() bool { return g.owner == unpacked(g.Folder) }
+func (g *Summary) isOwnOwner() bool { return g.owner == absolute(g.Folder) }
+
+func (g *Summary) isLooseFile() bool { return g.isSaved && g.isOwnOwner() }
 
 // isHandInName reports whether a name ends like that of a file that students send, unlike the directory ana.li.
 func isHandInName(name string) bool {
@@ -130,7 +122,7 @@ func isHandInName(name string) bool {
 
 // nameOfUngraded returns the student of something that cannot be read, or "" if that is not known.
 func (k *marker) nameOfUngraded(g *Summary, isLooseFile bool) string {
-	level, name := len(levelsBelow(g.top, g.Folder)), filepath.Base(g.owner)
+	level, name := len(levelsBelow(g.top, g.Folder)), filepath.Base(withoutZips(g.owner))
 	switch {
 	case level < max(1, k.StudentsAt) || isHiddenName(name):
 		return ""
@@ -143,166 +135,11 @@ func (k *marker) nameOfUngraded(g *Summary, isLooseFile bool) string {
 	return strings.TrimSuffix(name, ".tar")
 }
 
-// isSavedByOwner reports whether the directory around a saved file is its student's, and not that of a section.
-func (k *marker) isSavedByOwner(g *Summary) bool {
-	name, rows := filepath.Base(g.owner), k.rowsOf(g.owner)
-	namesAgree := couldBe(g.typedName, name) || len(name) > 1 && couldBe(name, g.typedName)
-	isExercise := func(x *Summary) bool { return x.ID != "" && !x.isSaved }
-	canBeClassmate := func(x *Summary) bool {
-		return x.isSaved && x.Folder != g.Folder && (x.typedName == "" || x.typedName != g.typedName)
-	}
-	isAlone := !slices.ContainsFunc(rows, canBeClassmate)
-	return namesAgree && (isAlone || g.typedName != "" && slices.ContainsFunc(rows, isExercise))
-}
-
-func (k *marker) rowsOf(owner string) (rows []*Summary) {
+func (k *marker) rowsByOwner() map[string][]*Summary {
+	rows := map[string][]*Summary{}
 	for i := range k.all {
-		if k.all[i].owner == owner {
-			rows = append(rows, &k.all[i])
-		}
+		g := &k.all[i]
+		rows[g.owner] = append(rows[g.owner], g)
 	}
 	return rows
-}
-
-// noteMerges adds a remark to the work of each student who could be several students.
-func (k *marker) noteMerges() {
-	isExercise, byStudent := k.exercisePaths(), map[string][]*Summary{}
-	for i := range k.all {
-		g := &k.all[i]
-		if isLooseFile := g.isSaved && g.isOwnOwner(); g.ID != "" && !isLooseFile { // Class compares loose files
-			byStudent[g.Student] = append(byStudent[g.Student], g)
-		}
-	}
-	for _, rows := range byStudent {
-		examples := k.possibleStudents(rows, isExercise)
-		if len(examples) < 2 {
-			continue
-		}
-		advice := askForLevel
-		if k.StudentsAt > 0 {
-			advice = "rename their directories"
-		}
-		const remark = "this row combines %s. If these are different students, %s"
-		for _, g := range rows {
-			g.note(fmt.Sprintf(remark, text.Join(examples, "and"), advice))
-			g.isNameInDoubt = true
-		}
-	}
-}
-
-// notePossibleSections adds a remark to each row that could be named after a section, if other rows have shown
-// that the level of the students' directories is uncertain.
-func (k *marker) notePossibleSections(r roster) {
-	if !slices.ContainsFunc(k.all, func(g Summary) bool { return g.isNameInDoubt }) {
-		return
-	}
-	isExercise := k.exercisePaths()
-	for i := range k.all {
-		g := &k.all[i]
-		if g.ID == "" || g.isSaved || g.isNameInDoubt {
-			continue
-		}
-		inner := g.innermostName(isExercise)
-		hasOtherName := childTowards(g.owner, inner) != "" && filepath.Base(inner) != g.Student
-		if hasOtherName || r.holdsStudents[g.owner] {
-			g.noteGuessedName()
-		}
-	}
-}
-
-func (g *Summary) noteGuessedName() {
-	const remark = "check whose work %s is: the student's name was taken from its path. If it is wrong, %s"
-	g.note(fmt.Sprintf(remark, g.Folder, askForLevel))
-	g.isNameInDoubt = true
-}
-
-func (k *marker) exercisePaths() map[string]bool {
-	isExercise := map[string]bool{}
-	for _, g := range k.all {
-		if g.ID != "" {
-			isExercise[unpacked(g.Folder)] = true
-		}
-	}
-	return isExercise
-}
-
-// possibleStudents returns the path of one piece of work for each directory that could be a different student's.
-func (k *marker) possibleStudents(rows []*Summary, isExercise map[string]bool) []string {
-	examples, hasInner := map[string]string{}, map[string]bool{}
-	for _, g := range rows {
-		dir := g.owner
-		if k.StudentsAt == 0 && !g.isSaved {
-			dir = g.innermostName(isExercise)
-		}
-		examples[dir] = g.Folder
-		hasInner[g.owner] = hasInner[g.owner] || childTowards(g.owner, dir) != ""
-	}
-	maps.DeleteFunc(examples, func(dir, _ string) bool { return hasInner[dir] })
-	return slices.Sorted(maps.Values(examples))
-}
-
-// innermostName returns the innermost directory around the work that could be named after a student.
-func (g *Summary) innermostName(isExercise map[string]bool) string {
-	dir := unpacked(g.Folder)
-	for ; childTowards(g.owner, dir) != ""; dir = filepath.Dir(dir) {
-		if g.canBeStudentsDir(dir, isExercise) {
-			return beforeRenaming(dir, isExercise)
-		}
-	}
-	return dir
-}
-
-// canBeStudentsDir reports whether a directory around the work could be named after a student.
-func (g *Summary) canBeStudentsDir(dir string, isExercise map[string]bool) bool {
-	name, original := filepath.Base(dir), beforeRenaming(dir, isExercise)
-	canBeID := !isExercise[dir] && shortNumber.MatchString(name) || likelyLogin.MatchString(name)
-	return canBeID || canNameStudent(original, g.ID) && !hasNumberOf(original, g.Lesson)
-}
-
-// noteZippedClass adds a remark if all work in a zip went to one student, and a deeper level has several.
-// That happens with a zip of the class's directory, which has one more level than the directory itself.
-func (k *marker) noteZippedClass(top string) {
-	var rows []*Summary
-	for i := range k.all {
-		if g := &k.all[i]; g.top == top && g.ID != "" {
-			rows = append(rows, g)
-		}
-	}
-	isElsewhere := func(g *Summary) bool {
-		return g.owner != rows[0].owner || !zipInPath.MatchString(filepath.ToSlash(g.Folder))
-	}
-	if rows == nil || slices.ContainsFunc(rows, isElsewhere) {
-		return
-	}
-	level, names := k.deeperStudents(k.rowsOf(rows[0].owner))
-	if names == nil {
-		return
-	}
-	const remark = "this row combines %s. If these are different students, use --students-at %d"
-	for _, g := range rows {
-		g.classLevel = level
-		g.note(fmt.Sprintf(remark, shortList(names, 4), level))
-	}
-}
-
-// deeperStudents returns the first level below the given one at which several names could be students', if any.
-func (k *marker) deeperStudents(rows []*Summary) (level int, names []string) {
-	isExercise, namesAt := k.exercisePaths(), map[int][]string{}
-	for _, g := range rows {
-		dir := g.owner
-		for i, name := range levelsBelow(g.owner, g.Folder) {
-			dir = filepath.Join(dir, name)
-			if g.canBeStudentsDir(dir, isExercise) {
-				level := k.StudentsAt + 1 + i
-				namesAt[level] = append(namesAt[level], filepath.Base(beforeRenaming(dir, isExercise)))
-			}
-		}
-	}
-	for _, level := range slices.Sorted(maps.Keys(namesAt)) {
-		slices.Sort(namesAt[level])
-		if names := slices.Compact(namesAt[level]); len(names) > 1 {
-			return level, names
-		}
-	}
-	return 0, nil
 }

@@ -114,8 +114,8 @@ func namesIn(file string) (names []string) {
 }
 
 // renamed matches what Canvas, a browser or an editor adds to the name of a file: talks-2.yaml,
-// talks (1).yaml, talks.yaml.txt. After talks-7.yaml, Canvas adds a UUID instead of a number.
-var renamed = regexp.MustCompile(`(?:-[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|-\d+| ?\(\d+\))*(\.[a-z]+?)(?:\.txt)?$`)
+// talks (1).yaml, talks copy.yaml, talks.yaml.txt. After talks-7.yaml, Canvas adds a UUID instead of a number.
+var renamed = regexp.MustCompile(`(?:-[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|-\d+| ?\(\d+\)|(?: -)? copy(?: \d+)?)*(\.[a-z]+?)(?:\.txt)?$`)
 
 // originalName returns the name of a file without such additions, in small letters.
 func originalName(name string) string { return renamed.ReplaceAllString(strings.ToLower(name), "$1") }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -111,25 +110,4 @@ func (g *Summary) whyUnsolved() string {
 		return g.Results[0].Feedback + " (the replay link is too long to show; see the CSV)"
 	}
 	return g.Results[0].Feedback + " at #stage=" + g.Address
-}
-
-// joinPuzzles puts a student's puzzles into the row of her folder: Ana Li's file in class/ana, or Ana's beside it.
-func joinPuzzles(all []Summary) {
-	key := func(path string) string { return strings.ToLower(filepath.Clean(withoutZips(path))) }
-	owners := map[string]string{}
-	for _, g := range all {
-		for dir := key(g.Folder); dir != filepath.Dir(dir) && !isPuzzle(g.Lesson); dir = filepath.Dir(dir) {
-			if strings.EqualFold(filepath.Base(dir), g.Student) {
-				owners[dir] = g.Student
-			}
-		}
-	}
-	for i, g := range all {
-		dir := filepath.Dir(key(g.Folder))
-		owner := cmp.Or(owners[key(filepath.Join(dir, g.Student))], owners[dir], owners[filepath.Dir(dir)])
-		namesAgree := couldBe(owner, g.Student) || couldBe(g.Student, owner)
-		if isPuzzle(g.Lesson) && owner != "" && namesAgree {
-			all[i].Student = owner
-		}
-	}
 }

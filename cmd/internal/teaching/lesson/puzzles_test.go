@@ -63,19 +63,17 @@ func TestPuzzlesBesideOtherWork(t *testing.T) {
 	of := func(student string) string { return firstPuzzle(student, "p-elect.9.t2n7", "timer") } // a wrong answer
 	inFolder := folder.and(files{"mine.json": of("Ana Li")})
 	for name, class := range map[string]files{
-		"two files":         {"a.json": saved(l, "ana", rightAnswer), "b.json": of("ana")},
-		"in the exercise":   inFolder.named("ana/"),
-		"deeper":            inFolder.named("ana/lesson-1/"),
-		"in her folder":     folder.named("ana/lesson-1/").and(files{"ana/b.json": of("Ana Li")}),
-		"beside her folder": folder.named("ana/").and(files{"b.json": of("Ana")}),
-		"in her zip":        {"ana.zip": inFolder.zipped()},
+		"two files":       {"a.json": saved(l, "ana", rightAnswer), "b.json": of("ana")},
+		"in the exercise": inFolder.named("ana/"),
+		"deeper":          inFolder.named("ana/lesson-1/"),
+		"in her folder":   folder.named("ana/lesson-1/").and(files{"ana/b.json": of("Ana Li")}),
+		"in her zip":      {"ana.zip": inFolder.zipped()},
 		"in a download": inFolder.named("ana_7_assignsubmission_file/").and(
 			files{"ana_7_assignsubmission_file/mine.json": of("Ana")}),
 	} {
 		all := mark(t, class.write(t))
-		report := fmt.Sprint(lesson.Class(all))
-		if !slices.Equal(table(all), []string{"ana | 10 ✓ | 1 ✓ | 11"}) || strings.Contains(report, "different students") {
-			t.Errorf("%s: got %s", name, report)
+		if !slices.Equal(table(all), []string{"ana | 10 ✓ | 1 ✓ | 11"}) {
+			t.Errorf("%s: got %s", name, printed(all))
 		}
 	}
 	if _, has := sheet(mark(t, folder.named("ana/").write(t)))[0]["address"]; has {

@@ -49,11 +49,13 @@ func (k *marker) reportStrays(r roster) {
 		owner := r.ownerOf(s.top, s.path)
 		byOwner[owner] = append(byOwner[owner], s)
 	}
+	work := k.rowsByOwner()
+	var withoutWork []string
 	for _, owner := range slices.Sorted(maps.Keys(byOwner)) {
-		strays, rows := byOwner[owner], k.rowsOf(owner)
+		strays, rows := byOwner[owner], work[owner]
 		names, emptyDirs := pathsBelow(owner, strays)
 		if rows == nil {
-			k.reportNoWork(owner, strays, names)
+			withoutWork = append(withoutWork, owner)
 		}
 		var remarks []string
 		if names != nil {
@@ -67,6 +69,9 @@ func (k *marker) reportStrays(r roster) {
 			g.note(remarks...)
 		}
 	}
+	for _, owner := range withoutWork { // last, because adding a summary can move the others
+		k.reportNoWork(owner, byOwner[owner])
+	}
 }
 
 const mostStraysNamed = 20
@@ -75,7 +80,8 @@ func otherFilesRemark(names []string) string {
 	return "other files were not graded: " + shortList(names, mostStraysNamed)
 }
 
-func (k *marker) reportNoWork(owner string, strays []stray, names []string) {
+func (k *marker) reportNoWork(owner string, strays []stray) {
+	names, _ := pathsBelow(owner, strays)
 	first := strays[0]
 	where := first.path
 	for range levelsBelow(owner, first.path) {
@@ -104,3 +110,7 @@ func pathsBelow(owner string, strays []stray) (names, emptyDirs []string) {
 	}
 	return names, emptyDirs
 }
+
+// handedIn has the extensions of the files that students hand in. The workbench saves work in .json
+// files. The others are handed in by mistake, such as a scenario, and [OpenAll] returns an error.
+var handedIn = []string{".json", ".yaml", ".yml", ".html", ".zip"}

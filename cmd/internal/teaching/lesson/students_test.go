@@ -97,19 +97,15 @@ func (h handIn) isReportedIn(g lesson.Summary, top string) bool {
 	return g.Error != "" && (g.Folder == file || isInFolder)
 }
 
-// TestNoHandInIsLost checks that every hand-in is graded or named as not graded, and that work is reported under
-// another name than its student's only with a remark. A remark is not enough if the layout is clear.
+// TestNoHandInIsLost checks that every hand-in is graded or named as not graded, under its student's name.
 func TestNoHandInIsLost(t *testing.T) {
 	l, passes, _ := quickExercise()
+	names := []string{"hw1", "lesson-2", "week 3", "Exercise 4", "mine", "final", "raft"}
 	for _, seed := range depth.Seeds[uint64](40) {
-		names, isAmbiguous := []string{"hw1", "lesson-2", "week 3", "Exercise 4"}, seed%2 == 1
-		if isAmbiguous {
-			names = append(names, "mine", "final", "raft")
-		}
 		class, handIns := randomClass(rand.New(rand.NewPCG(seed, 1)), names, passes)
-		level, section := 0, ""
-		if seed%3 == 0 {
-			level, section, isAmbiguous = 2, "section/", false
+		level, section := 1, ""
+		if seed%3 == 0 || seed%5 == 0 {
+			level, section = 2, "section/"
 		}
 		class = class.named(section)
 		top := class.write(t)
@@ -123,12 +119,8 @@ func TestNoHandInIsLost(t *testing.T) {
 				t.Errorf("seed %d: %s is not reported", seed, h.path)
 				continue
 			}
-			g, want := all[i], h.student
-			if level > 0 {
-				want, _, _ = strings.Cut(h.path, "/")
-			}
-			isNamed := g.Error != "" || strings.Contains(strings.Join(g.Notes, "\n"), "--students-at")
-			if g.Student != want && !(isAmbiguous && isNamed) {
+			g := all[i]
+			if want, _, _ := strings.Cut(h.path, "/"); g.Student != want {
 				t.Errorf("seed %d: %s is reported under %q, with the remarks %q", seed, h.path, g.Student, g.Notes)
 			}
 		}
@@ -150,18 +142,11 @@ func TestStudentsOfLayouts(t *testing.T) {
 		{"one/lesson-01": "one", "one/lesson-01/lesson-18": "one"},
 		{"ana": "ana", "ana.1": "ana", "ana.1/lesson-02": "ana", "ben": "ben"},
 		{"smith": "smith", "smith.7": "smith.7", "team.1": "team.1", "team.2": "team.2"},
-		{"ana/a/b/c/d": "ana", "ana/x/y": "ana", "ben/.old/mine": "ben"},
+		{"ana/a/b/c/d": "ana", "ben/.old/mine": "ben"},
 		{"07/lesson-1": "07", "08/raft/lesson-1": "08"},
-		{"a/ana": "ana", "a/ben": "ben", "b/cy": "cy", "b/di": "di"},
-		{"class/ana/lesson-1": "ana", "class/ben/lesson-1": "ben"},
-		{"week1/ana/mine": "ana", "week2/ana/mine": "ana"},
-		{"ab12/lesson-1": "ab12", "hw12/lesson-1": "hw12", "hw34/lesson-1": "hw34", "hw34/old/lesson-1": "hw34"},
+		{"ab12/lesson-1": "ab12", "hw12/lesson-1": "hw12", "week7/lesson-1": "week7"},
+		{"hw12/lesson-1": "hw12", "hw34/lesson-1": "hw34"},
 		{"hw12/raft": "hw12", "HW3/raft": "HW3"},
-		{"ab12/lesson-1": "ab12", "week7/lesson-1": "week7"},
-		{"week1/hw1/ana": "ana", "ben": "ben"},
-		{"hw1/ana": "ana", "hw1/ben": "ben", "hw2/ana": "ana"},
-		{"hw1/ana/lesson-1": "ana", "hw2/ben/lesson-1": "ben"},
-		{"ana/hw1/lesson-1": "ana", "ana/hw2/lesson-1": "ana"},
 	} {
 		class, got := files{}, map[string]string{}
 		for dir := range want {
@@ -220,16 +205,12 @@ func TestUnusualHandIns(t *testing.T) {
 		status   sim.Status
 		says     string // "" if the report must have no remark
 	}{
-		"copies":            {copies, 0, "draft final", 0, "--students-at"},
 		"copies at a level": {copies, 1, "ana ben", 0, "same submission as ben "},
-		"a section":         {in("a/ana").and(other.named("a/ben/")), 0, "a", 1, "--students-at"},
-		"namesakes":         {in("a/ana").and(other.named("b/ana/")), 2, "ana", 1, "combines"},
+		"namesakes":         {in("a/ana").and(other.named("b/ana/")), 2, "ana (a/ana) ana (b/ana)", 1, "ana (b/ana), 1: no prediction"},
+		"saved namesakes":   {files{"1.json": by("Al"), "2.json": by("Al")}, 1, "Al (1.json) Al (2.json)", 0, ""},
 		"above the level":   {in("a/ana", "ben"), 2, "ana ben", 0, "above the level"},
 		"work at the level": {in("a/ana", "ben/lesson-1"), 2, "ana lesson-1", 0, filepath.Join("ben", "lesson-1")},
 		"a login at it":     {in("a/hw12"), 2, "hw12", 0, ""},
-		"beside classmates": {in("a/ana", "a/ben", "a/hw2"), 0, "a ana ben", 0, "hw2 is: "},
-		"beside a merge":    {in("a/ana", "a/hw12", "b/cy"), 0, "a b", 0, "cy is: "},
-		"beside a section":  {in("a/ana", "a/ben", "b/cy"), 0, "ana b ben", 0, "cy is: "},
 		"no extension":      {ana.and(files{"kim": work.zipped()}), 1, "ana kim", 2, "ends in .zip"},
 		"empty beside work": {in("a/ana").and(files{"a/kim/.DS_Store": ""}), 0, "a", 0, "no work found in kim"},
 		"a deep zip":        {files{"jon/sent/work.zip": in("lesson-1").zipped()}.and(ana), 0, "ana jon", 0, ""},
@@ -245,13 +226,13 @@ func TestUnusualHandIns(t *testing.T) {
 		"no source":         {ana.and(files{"kim/lesson.yaml": "?"}), 0, "ana kim", 2, "lesson.yaml"},
 		"renamed files":     {renamed.named("ana/"), 0, "ana", 0, ""},
 		"saved files":       {files{"ana/lesson-1.json": by("Ana Li"), "ben/a/b.json": by("")}, 0, "ana ben", 0, ""},
-		"saved in sections": {files{"a/1.json": by("Ana"), "a/2.json": by("Ben")}, 0, "Ana Ben", 0, "--students-at"},
+		"saved in sections": {files{"a/1.json": by("Ana"), "a/2.json": by("Ben")}, 2, "Ana Ben", 0, ""},
 		"another's name":    {files{"ana/1.json": by("Ben")}, 1, "ana", 0, "the name in the file is “Ben”"},
 		"in a download":     {moodle, 0, "ana", 2, "more.rar"},
 	} {
-		zip := filepath.Join(files{"class.zip": c.class.zipped()}.write(t), "class.zip")
-		for _, top := range []string{c.class.write(t), zip} {
-			all := markAt(t, top, c.level, l)
+		zip := filepath.Join(files{"class.zip": c.class.named("class/").zipped()}.write(t), "class.zip")
+		for top, level := range map[string]int{c.class.write(t): c.level, zip: c.level + min(c.level, 1)} {
+			all := markAt(t, top, level, l)
 			report := fmt.Sprint(lesson.Class(all))
 			saysIt := strings.Contains(report, c.says) && (c.says != "" || !strings.Contains(report, "Remarks"))
 			if studentsOf(all) != c.students || lesson.Status(all) != c.status || !saysIt {
@@ -318,30 +299,32 @@ func TestUnicodePathsInZips(t *testing.T) {
 	}
 }
 
-func TestZippedClassNamesTheLevelThatWorks(t *testing.T) {
-	l, passes, _ := quickExercise()
-	work := passes.and(files{"answers.yaml": "outcome:"})
-	other := solved(must(lesson.Find("1"))).and(files{"answers.yaml": "stored:\nconsents:\noutcome:"})
-	zipOf := func(class files) string { return filepath.Join(files{"all.zip": class.zipped()}.write(t), "all.zip") }
-	for _, seed := range depth.Seeds[uint64](20) {
-		random := rand.New(rand.NewPCG(seed, 2))
-		class, level := files{}, 2+random.IntN(3)
-		for _, student := range []string{"ana", "ben"} {
-			own := []files{work, other}[random.IntN(2)].named([]string{"", "hw1/", "mine/"}[random.IntN(3)])
-			class = class.and([]files{own.named(student + "/"), {student + ".zip": own.zipped()}}[random.IntN(2)])
+func TestAmbiguousLayoutsNameTheLevelThatWorks(t *testing.T) {
+	l, work, _ := quickExercise()
+	by := func(student string) string { return saved(l, student, rightAnswer) }
+	two := func(a, b string) files { return work.named(a + "/").and(work.named(b + "/")) }
+	for _, c := range []struct {
+		class       files
+		top         string
+		given, next int
+		students    string
+	}{
+		{two("ana/draft", "ana/final"), "", 0, 1, "ana"},
+		{two("a/ana/hw1", "a/ben/hw1"), "", 0, 2, "ana ben"},
+		{two("hw1", "hw2"), "", 0, 1, "hw1 hw2"},
+		{files{"a/1.json": by("Ana"), "a/2.json": firstPuzzle("Ben", "p-elect.9.t2n7", "")}, "", 0, 2, "Ana Ben"},
+		{files{"a/ana/1.json": by(""), "a/ben/1.json": by("")}, "", 0, 2, "ana ben"},
+		{files{"1.json": by("Al"), "2.json": by("Al")}, "", 0, 1, "Al (1.json) Al (2.json)"},
+		{files{"a.zip": files{"c/1.json": by("Al"), "c/2.json": by("Al")}.zipped()}, "a.zip", 0, 2, "Al (1.json) Al (2.json)"},
+		{files{"a.zip": two("class/ana", "class/ben").zipped()}, "a.zip", 1, 2, "ana ben"},
+	} {
+		top := filepath.Join(c.class.write(t), c.top)
+		if _, err := tryMarking(t, c.given, top); err == nil || !strings.Contains(err.Error(), fmt.Sprint("--students-at ", c.next)) {
+			t.Errorf("%s: got the error %v, want the advice to use level %d", c.students, err, c.next)
 		}
-		top := zipOf(class.named(strings.Repeat("class/", level-1)))
-		report := fmt.Sprint(lesson.Class(markAt(t, top, 1+random.IntN(level-1), l)))
-		if !strings.Contains(report, fmt.Sprint("--students-at ", level)) || strings.Contains(report, "put each") {
-			t.Errorf("seed %d: want only the advice to use level %d in %s", seed, level, report)
+		if got := studentsOf(markAt(t, top, c.next, l)); got != c.students {
+			t.Errorf("got the students %q, want %q", got, c.students)
 		}
-		if all := markAt(t, top, level, l); studentsOf(all) != "ana ben" || strings.Contains(printed(all), "combines") {
-			t.Errorf("seed %d: level %d gives %s", seed, level, printed(all))
-		}
-	}
-	alone := zipOf(work.named("ana/hw1/").and(other.named("ana/hw2/")))
-	if report := printed(markAt(t, alone, 1, l)); strings.Contains(report, "--students-at") {
-		t.Errorf("one student's exercises are taken for students:\n%s", report)
 	}
 }
 
@@ -376,21 +359,6 @@ func TestTheTeachersFilesAreNamedOnce(t *testing.T) {
 					t.Errorf("want %q once in %s", want, report)
 				}
 			}
-		}
-	}
-}
-
-func TestNumberedExercisesAreNotClassmates(t *testing.T) {
-	begun := func(number, dir string) files {
-		return solved(must(lesson.Find(number))).and(files{"answers.yaml": ""}).named("ana/" + dir + "/")
-	}
-	for dirs, want := range map[[2]string]bool{
-		{"ex1", "ex3"}: false, {"Ex-01", "lab 3"}: false, {"ex1/lesson-1", "ex3/lesson-3"}: false,
-		{"s1", "s3"}: true, {"ex12", "ex34"}: true,
-	} {
-		all := mark(t, begun("1", dirs[0]).and(begun("3", dirs[1])).write(t))
-		if studentsOf(all) != "ana" || strings.Contains(fmt.Sprint(all[0].Notes), "combines") != want {
-			t.Errorf("%v: got %s", dirs, printed(all))
 		}
 	}
 }

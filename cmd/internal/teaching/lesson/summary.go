@@ -54,17 +54,13 @@ type Summary struct {
 	absent     bool     // the student has handed in only other exercises
 	unread     []string // the notes on files that were not graded, which can belong to any exercise
 	unreadable []string // why other work of the student, whose exercise is not known, could not be graded
-	place      string   // for a folder in a zip: the path by which its student is named
 	content    [32]byte // the hash of the progress and the files
-	top        string   // outside of downloads: the path that the teacher has named
-	owner      string   // outside of downloads: the student's directory, or the file if none is around it
+	top        string   // outside of downloads: the path that the teacher has named, or its sole top directory if that is skipped
+	owner      string   // who the student is: her directory, the file if none is around it, or her name and number in a download
 	isSaved    bool     // the work is in a file of the workbench
 	typedName  string   // the name in that file
 	skipped    []string // the paths that the whole report took for the teacher's own
-	classLevel int      // if the student could be a zipped class: the level of the students in it
 
-	isNameInDoubt  bool // a remark asks the teacher whose work it is
-	isLevelGiven   bool // the teacher has named the students' level
 	solutionInCopy bool // the solution was shown in a copy that does not count
 }
 

@@ -53,7 +53,7 @@ func TestAGradeDependsOnlyOnOwnWork(t *testing.T) {
 				own[n] = max(own[n], points)
 				best[student] = own
 			}
-			folder := []string{"", fmt.Sprintf("%s_%d_assignsubmission_file/", student, id)}[seed%2]
+			folder := []string{student + "/", fmt.Sprintf("%s_%d_assignsubmission_file/", student, id)}[seed%2]
 			class[fmt.Sprint(folder, i, ".json")] = file
 		}
 		all := mark(t, class.write(t))
