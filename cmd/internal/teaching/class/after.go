@@ -61,6 +61,7 @@ func (c *Class) discussion(ctx context.Context, names bool) *AfterState {
 		a.Rooms = append(a.Rooms, c.afterRoom(r, names))
 	}
 	c.addPeople(a, names)
+	unplayed := c.state.Unplayed
 	c.mu.Unlock()
 	for _, seat := range c.seats {
 		p := c.party(seat.ID)
@@ -80,6 +81,10 @@ func (c *Class) discussion(ctx context.Context, names bool) *AfterState {
 	every, _ := deals.Sample(ctx, c.scenario, mostTexts)
 	for _, d := range every {
 		a.Texts = append(a.Texts, AfterText{d.Scores, d.Refused})
+	}
+	if unplayed {
+		a.Headline = unplayedWords
+		return a
 	}
 	for i, r := range rooms {
 		t := r.table("")

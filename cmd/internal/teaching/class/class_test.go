@@ -359,6 +359,7 @@ func TestCallers(t *testing.T) {
 	}
 	changed := strings.NewReplacer("  signatures:\n", "  signatures:\n    callers: [harbour]\n", ", window: 1m", "").Replace(string(text))
 	c := newTestClassWith(t, []byte(changed), 1)
+	c.desk.mustPost(200, "/desk/clock", object{"do": "go"})
 	c.desk.mustPost(200, "/desk/close", object{"room": 1})
 	c.wall.await("No agreement", "rooms", 0, "state")
 }

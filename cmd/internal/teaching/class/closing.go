@@ -31,6 +31,12 @@ func (c *Class) closingWords(r *room, e *terms.Entry) (present, past string) {
 // it ends just those that pass by it: a closed vote is in the record for good, and the lecturer can
 // still give the other rooms more time. If a vote cannot be closed now, a later tick tries again.
 func (c *Class) closeVotes(ctx context.Context, ended bool) {
+	c.mu.Lock()
+	unplayed := c.state.Unplayed
+	c.mu.Unlock()
+	if unplayed { // nobody could vote, so the record must not say that they failed to
+		return
+	}
 	for _, r := range c.allRooms() {
 		if ended {
 			_ = c.closeVote(ctx, r, byTeacher)

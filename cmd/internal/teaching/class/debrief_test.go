@@ -27,8 +27,8 @@ func TestPromiseKeptAfterRestart(t *testing.T) {
 	c.finish()
 	a, table := c.debrief()
 	for _, want := range []string{
-		"Dune accepts, but its node is down. The move is recorded later.",
-		"Cove accepts, but the move is not recorded: its node is down.",
+		"Dune accepts automatically under its “Accept if”, but its node is down. The move is recorded later.",
+		"Cove accepts automatically under its “Accept if”, but the move is not recorded: its node is down.",
 	} {
 		if !strings.Contains(table, want) {
 			t.Errorf("the table lacks %q:\n%s", want, table)

@@ -16,9 +16,16 @@ import (
 
 // deskRequests returns the functions that carry out the requests of the lecturer, by path.
 func (c *Class) deskRequests() map[string]requestFunc {
-	// changing returns a function that calls f to change the state of the class.
+	// changing returns a function that calls f to change the state of the class, unless that has ended.
 	changing := func(f func(s *state, q *request) error) requestFunc {
-		return func(_ context.Context, q *request) error { return c.change(func(s *state) error { return f(s, q) }) }
+		return func(_ context.Context, q *request) error {
+			return c.change(func(s *state) error {
+				if s.Ended {
+					return refusef(409, "The class has ended.")
+				}
+				return f(s, q)
+			})
+		}
 	}
 	// inRoom returns a function that calls f with the room that the request names.
 	inRoom := func(f func(ctx context.Context, r *room, q *request) error) requestFunc {
@@ -49,9 +56,20 @@ func (c *Class) deskRequests() map[string]requestFunc {
 		"claim": changing(func(s *state, q *request) error { return c.decideClaim(s.person(q.Person), q) }),
 		"room":  c.addRoom,
 		"fault": inRoom(c.fault),
-		"close": inRoom(func(ctx context.Context, r *room, _ *request) error { return c.closeVote(ctx, r, byTeacher) }),
+		"close": inRoom(c.closeEarly),
 		"end":   c.end,
 	}
+}
+
+// closeEarly closes the vote of a room for the lecturer.
+func (c *Class) closeEarly(ctx context.Context, r *room, _ *request) error {
+	c.mu.Lock()
+	hasStarted := c.state.Phase != Lobby && !c.state.Unplayed
+	c.mu.Unlock()
+	if !hasStarted {
+		return refusef(409, "The talks have not started, so there is no vote to close.")
+	}
+	return c.closeVote(ctx, r, byTeacher)
 }
 
 // fault carries out a fault of the lecturer, and keeps it for the discussion.
@@ -82,7 +100,7 @@ func (c *Class) addRoom(ctx context.Context, q *request) error {
 		return nil
 	case ended:
 		return refusef(409, "The class has ended.")
-	case number*len(c.scenario.Charter.Capitals) > mostMachines:
+	case !c.canHave(number):
 		return refusef(409, "Cannot add a room: a class can have at most %d nodes (one per capital in each room).", mostMachines)
 	case len(c.allRooms()) < number: // otherwise the room is open, but the state could not be stored
 		r, err := c.openRoom(ctx, number)
@@ -100,10 +118,15 @@ func (c *Class) addRoom(ctx context.Context, q *request) error {
 	})
 }
 
+// canHave reports whether the nodes of so many rooms are within the limit.
+func (c *Class) canHave(rooms int) bool {
+	return rooms*len(c.scenario.Charter.Capitals) <= mostMachines
+}
+
 // end ends the class. It closes all votes, and saves the page for the discussion that follows.
 func (c *Class) end(ctx context.Context, _ *request) error {
 	err := c.change(func(s *state) error {
-		s.Ended = true
+		s.Ended, s.Unplayed = true, s.Unplayed || s.Phase == Lobby
 		for _, r := range c.rooms {
 			c.addElections(r)
 		}
@@ -117,7 +140,7 @@ func (c *Class) end(ctx context.Context, _ *request) error {
 	c.work.Go(func() {
 		if err := c.save(context.Background()); err != nil { // the lecturer can still save the page
 			_ = c.change(func(*state) error {
-				c.tell(fmt.Sprintf("Could not save the discussion page: %v. To save it manually, click “End and discuss”, "+
+				c.tell(fmt.Sprintf("Could not save the discussion page: %v. To save it manually, click “Discuss”, "+
 					"then “Save page and CSV”.", err))
 				return nil
 			})
@@ -134,7 +157,7 @@ func (c *Class) endAgain(ctx context.Context) error {
 		return nil
 	}
 	err := c.change(func(*state) error {
-		c.tell("This class has ended, so nobody can join it. To discuss it, click “End and discuss”. To start another class, " +
+		c.tell("This class has ended, so nobody can join it. To discuss it, click “Discuss”. To start another class, " +
 			"press Ctrl-C in the terminal and rerun the command with --new.")
 		return nil
 	})
@@ -145,8 +168,6 @@ func (c *Class) endAgain(ctx context.Context) error {
 func (c *Class) setClock(s *state, q *request) error {
 	phase := s.Phase
 	switch {
-	case s.Ended:
-		return refusef(409, "The class has ended.")
 	case q.Do == "go" && s.Phase != Over:
 		phase = Talk
 	case q.Do == "pause" && s.Phase == Talk:
@@ -201,12 +222,14 @@ func (c *Class) setSeat(s *state, q *request) error {
 			}), "")
 		}
 	case q.Do == "remove" && p != nil:
+		s.noteSeatChange(p, place{}, c.elapsed())
 		s.People = slices.DeleteFunc(s.People, func(other *person) bool { return other == p })
 		s.Former = append(s.Former, &person{place: p.place, Name: p.Name})
 		s.leave(p.place, p.Name)
 	case !slices.Contains(c.places(), q.place):
 		return refusef(400, "That seat does not exist.")
 	case q.Do == "move" && p != nil:
+		s.noteSeatChange(p, q.place, c.elapsed())
 		s.sit(p.Name, q.place, "")
 	case q.Do == "pen" && p != nil && p.place == q.place: // give this person the right to make moves for the seat
 		here.Pen, here.Asked = p.Name, ""
@@ -223,9 +246,14 @@ func (c *Class) setSeat(s *state, q *request) error {
 // overview returns what the lecturer's page and the page on the wall say about the whole class. The
 // caller holds c.mu.
 func (c *Class) overview() Overview {
+	o := Overview{Title: c.public.Title, Clock: c.clock(), People: len(c.state.People), Closed: c.state.Closed, Ended: c.state.Ended}
+	if o.Ended {
+		return o
+	}
 	address, code := c.invitation()
 	svg, _ := code.ToSVGBytes(qr.NewQrCodeImgConfig(1, 4, qr.WithOptimalSVG())) // never fails with these sizes
-	return Overview{c.public.Title, c.clock(), len(c.state.People), c.state.Code, address, "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString(svg), c.state.Closed}
+	o.Code, o.Address, o.QR = c.state.Code, address, "data:image/svg+xml;base64,"+base64.StdEncoding.EncodeToString(svg)
+	return o
 }
 
 // Invitation returns what students need to join: the address, the code of the class, and a QR code.
@@ -252,14 +280,14 @@ func (c *Class) deskState() any {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	s := &DeskState{Overview: c.overview(), Addresses: c.addresses(), Network: c.options.Network || c.url != nil, Waiting: c.state.peopleAt(place{}),
-		News: slices.Clone(c.state.News), NotesOn: c.state.NotesOn, Messages: c.state.Messages, Ended: c.state.Ended}
+		News: slices.Clone(c.state.News), NotesOn: c.state.NotesOn, Messages: c.state.Messages, Full: !c.canHave(c.state.Rooms + 1)}
 	if c.options.Network && c.url == nil && s.Clock.Phase == Lobby && s.People == 0 && c.now().Sub(c.state.Since).Minutes() >= 1 {
 		s.Hint = "Nobody has joined yet. Many school networks isolate devices, so phones may be unable to reach this laptop. " +
 			"Start a hotspot on this laptop or on a phone, and connect all devices to it. " +
 			"Then click “QR code” and choose the new address."
 	}
 	for _, p := range c.state.People {
-		if p.Claim != nil && !p.Claim.Admitted {
+		if p.Claim != nil && !p.Claim.Admitted && !s.Ended {
 			s.Claims = append(s.Claims, Claim{Person: p.Name, Number: p.Claim.Number})
 		}
 	}
@@ -279,7 +307,9 @@ func (c *Class) deskRoom(r *room) DeskRoom {
 	d := DeskRoom{Room: r.number, Text: c.textIn(r, t), Since: "after " + c.timeOfLastMove(r, t), Notes: c.notes(r.number, "")}
 	d.Machines, d.Lines = r.machines()
 	outages, repaired := r.outages(), c.repairTimes(r)
-	if d.Text.Open {
+	if c.state.Unplayed {
+		d.Since = ""
+	} else if d.Text.Open {
 		d.Since = text.Count(now-proposed, "minute") + " old"
 		d.Stuck = c.state.Phase == Talk && now-proposed >= stuckMinutes && c.hadStudents(r)
 	}

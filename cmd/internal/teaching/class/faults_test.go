@@ -300,7 +300,7 @@ func TestClassOfEarlierRelease(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, table := c.debrief()
-	for _, want := range []string{",clock,The vote closes.", "Student reef,not recorded,", "Student cove,consent,"} {
+	for _, want := range []string{",clock,The vote closes.", "Student reef,not recorded,", "Student cove,conditional consent,"} {
 		if !strings.Contains(table, want) {
 			t.Errorf("the table lacks %q:\n%s", want, table)
 		}
@@ -410,6 +410,7 @@ func TestCloseWithoutTheProposer(t *testing.T) {
 	}
 	for _, format := range []string{"format: 1", "format: 2"} {
 		c := newTestClassWith(t, []byte(strings.NewReplacer("format: 1", format, ", window: 1m", "").Replace(string(text))), 1)
+		c.desk.mustPost(200, "/desk/clock", object{"do": "go"})
 		c.strike("crash", c.rooms[0].table("").Plan.Proposer)
 		if status, answer, _ := c.desk.post("/desk/close", object{"room": 1}); status != 200 {
 			t.Errorf("%s: got %d %s", format, status, answer)

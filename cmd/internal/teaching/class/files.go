@@ -22,6 +22,12 @@ const (
 	movesFile = "moves.csv"
 )
 
+// The table's words for the consents that are no tap on Accept.
+const (
+	conditionalConsent = "conditional consent"
+	automaticConsent   = "automatic consent"
+)
+
 // save writes the files for the discussion to the folder of the class, since the lecturer could
 // forget to save them.
 func (c *Class) save(ctx context.Context) error {
@@ -49,7 +55,7 @@ func (c *Class) saveFile(a *AfterState, file string) error {
 }
 
 // write writes one of the files. The table has the moves of all rooms with what happened to their
-// machines, and then the notes, the news and the students.
+// machines, and then the changes of seat, the notes, the news and the students.
 func (a *AfterState) write(w io.Writer, file string) error {
 	if file == pageFile {
 		return web.After.Write(w, a)
@@ -71,6 +77,9 @@ func (a *AfterState) write(w io.Writer, file string) error {
 			rows = append(rows, []string{fmt.Sprint(s.Minute), fmt.Sprint(r.Room), s.Seat, s.Person, string(s.verb), s.Text, worth, ""})
 		}
 	}
+	for _, s := range a.SeatChanges {
+		rows = append(rows, []string{fmt.Sprint(s.Minute), fmt.Sprint(s.Room), s.Seat, s.Person, "seat change", s.Text, "", ""})
+	}
 	for _, n := range a.Notes {
 		rows = append(rows, []string{fmt.Sprint(n.Minute), fmt.Sprint(n.Room), n.From, n.Person, "note", n.Text, "", n.To})
 	}
@@ -90,7 +99,7 @@ func (a *AfterState) write(w io.Writer, file string) error {
 	return sheet.Write(w, rows)
 }
 
-// addPeople adds to the discussion what is in no record: the students, their notes, and the news
+// addPeople adds to the discussion what is in no record: the students, their seats, their notes, and the news
 // that was sent. If names is false, it leaves out who is who. The caller holds c.mu.
 func (c *Class) addPeople(a *AfterState, names bool) {
 	a.Capitals, a.Notes = c.seats, slices.Clone(c.state.Notes)
@@ -100,6 +109,16 @@ func (c *Class) addPeople(a *AfterState, names bool) {
 	}
 	seat := func(s Student) int { return slices.IndexFunc(c.seats, func(n Name) bool { return n.ID == s.Seat }) }
 	slices.SortStableFunc(a.Students, func(x, y Student) int { return (x.Room-y.Room)*(len(c.seats)+1) + seat(x) - seat(y) })
+	for _, x := range c.state.SeatChanges {
+		m := Message{Minute: x.At / 60, Room: x.From.Room, Seat: x.From.Seat, Text: "Leaves the class."}
+		if x.To.Seat != "" {
+			m.Text = fmt.Sprintf("Moves to %s in room %d.", c.words.Name(x.To.Seat), x.To.Room)
+		}
+		if names {
+			m.Person = x.Person
+		}
+		a.SeatChanges = append(a.SeatChanges, m)
+	}
 	if !names {
 		for i := range a.Notes {
 			a.Notes[i].Person = ""

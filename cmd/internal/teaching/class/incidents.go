@@ -23,6 +23,13 @@ type incident struct {
 	Down     bool       `json:",omitempty"` // that move was never sent, because the capital's machine was down
 	Unsent   bool       `json:",omitempty"` // that move was never sent, because the vote had gone on without the capital's machine
 	Stopped  bool       `json:",omitempty"` // the clock was paused or had run out, so nobody could vote
+
+	Automatic bool `json:",omitempty"` // see moveOrigin
+}
+
+// isAttemptAt reports whether the incident is about a move that the record has, whoever has made it there.
+func (x *incident) isAttemptAt(e *terms.Entry) bool {
+	return e.Move.Capital == x.Move.Capital && e.Move.Number == x.Move.Number && isSameMove(&e.Move, &x.Move)
 }
 
 // The kinds of incident that are no faults. Each is also its word in the table of moves.
@@ -116,7 +123,9 @@ func (c *Class) incidentWords(r *room, x *incident) Message {
 		m.Text = "Later node events were not saved."
 	case notRecorded:
 		does := "proposes a new version"
-		if a, is := c.answerIn(&x.Move); is {
+		if x.Automatic {
+			does = acceptsAutomatically
+		} else if a, is := c.answerIn(&x.Move); is {
 			does = a.words(false)
 		} else if x.Move.Verb == terms.VerbPledge {
 			does = "makes a pledge"
@@ -145,13 +154,14 @@ func (c *Class) incidentWords(r *room, x *incident) Message {
 }
 
 // recordedLate reports whether the record has a move whose sender was told that it had failed. The
-// move may have been committed late, or sent again after a repair. The caller holds c.mu.
+// move may have been committed late, or sent again by the same sender. The caller holds c.mu.
 func (c *Class) recordedLate(r *room, x *incident) bool {
 	if x.Unsent || x.Down && x.Move.Verb == terms.VerbPropose { // it never left the phone
 		return false
 	}
 	return slices.ContainsFunc(r.record(), func(e terms.Entry) bool {
-		return e.Move.Capital == x.Move.Capital && e.Move.Number == x.Move.Number && isSameMove(&e.Move, &x.Move)
+		origin := c.madeBy(r, &e)
+		return x.isAttemptAt(&e) && origin.Person == x.Person && origin.Automatic == x.Automatic
 	})
 }
 

@@ -25,6 +25,9 @@ func (c *Class) join(w http.ResponseWriter, r *http.Request) {
 func (c *Class) seatsToChoose(w http.ResponseWriter, r *http.Request) (map[string]any, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if c.state.Ended {
+		return nil, refusef(http.StatusGone, "The class has ended.")
+	}
 	if err := c.checkCode(w, r, r.PathValue("code")); err != nil {
 		return nil, err
 	}
@@ -184,9 +187,17 @@ func (c *Class) seatEvents(ctx context.Context, w http.ResponseWriter, r *http.R
 		c.streamTo(ctx, w, r, "seat "+name, mostPages, func() any { return c.seatState(key) })
 	} else if c.claimState(key) != nil {
 		c.streamTo(ctx, w, r, "claim "+key, mostPages, func() any { return c.claimState(key) })
+	} else if c.hasEnded() { // the stream breaks when this class stops, and the page then looks for the next one
+		c.streamTo(ctx, w, r, "latecomers", mostPeople, func() any { return &SeatState{Ended: true} })
 	} else {
 		w.WriteHeader(http.StatusNoContent) // the page shows how to join
 	}
+}
+
+func (c *Class) hasEnded() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.state.Ended
 }
 
 // claimState returns what a phone shows while its claim is not decided, or nil if it has none.
@@ -194,7 +205,7 @@ func (c *Class) claimState(key string) any {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, p := range c.state.People {
-		if p.Claim != nil && p.Claim.Key == key && !p.Claim.Admitted {
+		if p.Claim != nil && p.Claim.Key == key && !p.Claim.Admitted && !c.state.Ended {
 			return &SeatState{Title: c.public.Title, Rooms: c.state.Rooms, Clock: c.clock(), Person: p.Name, Asks: p.Claim.Number}
 		}
 	}

@@ -16,6 +16,7 @@ func (c *Class) move(ctx context.Context, r *room, capital, person string, m ter
 // it, that becomes an incident. The caller holds r.moving.
 func (c *Class) moveFrom(ctx context.Context, r *room, capital string, origin moveOrigin, m terms.Move) error {
 	at, x := place{r.number, capital}, unrecordedMove(r, capital, origin.Person, m)
+	x.Automatic = origin.Automatic
 	var earlier moveOrigin
 	err := c.change(func(s *state) error {
 		moves := s.seatAt(at).Moves
@@ -36,7 +37,9 @@ func (c *Class) moveFrom(ctx context.Context, r *room, capital string, origin mo
 		x.Move.Number = number
 	}
 	if isNotRecorded(err) && origin.Closer == "" && (ctx.Err() == nil || r.outages()[capital] != "") {
-		_ = c.change(func(*state) error { // the sender has its error anyway
+		_ = c.change(func(s *state) error { // the sender has its error anyway
+			origin.Failed = true
+			s.seatAt(at).Moves[x.Move.Number] = origin
 			c.addIncident(r, x)
 			return nil
 		})

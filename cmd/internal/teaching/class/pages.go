@@ -148,6 +148,7 @@ type SeatState struct {
 	AcceptIf string            `json:"acceptIf,omitempty"` // what the seat's "Accept if" waits for, or that a failed move has ended it
 	Claim    *Claim            `json:"claim,omitempty"`    // another phone wants to be this person
 	Asks     int               `json:"asks,omitempty"`     // this phone waits for an answer to its claim, which has this number; then Seat is null
+	Ended    bool              `json:"ended,omitempty"`    // the lecturer has ended the class
 }
 
 // Overview is what two pages say about the whole class: the lecturer's page, and the page that a
@@ -160,6 +161,7 @@ type Overview struct {
 	Address string `json:"address"`          // the host and port that students open, or the URL of a proxy
 	QR      string `json:"qr"`               // a picture of the QR code, as a data: URL
 	Closed  bool   `json:"closed,omitempty"` // nobody new can join
+	Ended   bool   `json:"ended"`            // the lecturer has ended the class; then Code, Address and QR are ""
 }
 
 // DeskState is everything that the lecturer's page shows.
@@ -167,7 +169,7 @@ type DeskState struct {
 	Overview
 	Addresses []string   `json:"addresses"`      // all addresses at which students can join
 	Network   bool       `json:"network"`        // phones can join
-	Ended     bool       `json:"ended"`          // the lecturer has ended the class, so its clock is of no use
+	Full      bool       `json:"full,omitempty"` // another room would need too many nodes
 	Hint      string     `json:"hint,omitempty"` // what to do if nobody can join
 	Rooms     []DeskRoom `json:"rooms"`
 	Waiting   []string   `json:"waiting"`          // the people without a seat
@@ -278,6 +280,8 @@ type AfterState struct {
 	Students []Student `json:"students,omitempty"` // by room and seat
 	Notes    []Message `json:"notes,omitempty"`    // all private notes, by room
 	News     []Message `json:"news,omitempty"`     // the news that was sent; To says in words who got it
+
+	SeatChanges []Message `json:"seatChanges,omitempty"` // Room and Seat are those that the student has left
 }
 
 // Student is somebody who took part in a class.

@@ -24,6 +24,9 @@ const promiseEnded = "A later vote or proposal of yours was not confirmed. It ha
 // promiseWasEnded replaces promiseEnded after the vote.
 const promiseWasEnded = "A later vote or proposal of yours was not confirmed. It still cancelled your “Accept if”."
 
+// acceptsAutomatically tells a kept promise from a student's tap on Accept.
+const acceptsAutomatically = "accepts automatically under its “Accept if”"
+
 // promiseOf returns the promise of a seat, or nil if the record has none. The caller holds c.mu.
 func (c *Class) promiseOf(r *room, t *recap.Table, capital string) (p *promise) {
 	at := place{r.number, capital}
@@ -152,7 +155,8 @@ func (c *Class) keepPromises(ctx context.Context, r *room) {
 			next.again = now + retryPause
 		}
 		r.promised[seat.ID] = next
-		_ = c.move(ctx, r, seat.ID, p.person, terms.Move{Verb: terms.VerbConsent, Plan: t.Plan.ID, Version: t.Plan.Version})
+		consent := terms.Move{Verb: terms.VerbConsent, Plan: t.Plan.ID, Version: t.Plan.Version}
+		_ = c.moveFrom(ctx, r, seat.ID, moveOrigin{Person: p.person, Automatic: true}, consent)
 	}
 }
 

@@ -54,6 +54,16 @@ type state struct {
 	Ended      bool      // the lecturer has ended the class
 
 	Incidents []incident `json:",omitempty"` // what has happened to the machines, in order
+
+	SeatChanges []seatChange `json:",omitempty"` // in order
+	Unplayed    bool         `json:",omitempty"` // the lecturer has ended the class in its lobby, so no vote was held
+}
+
+// seatChange says that the lecturer has taken a student from a seat.
+type seatChange struct {
+	Person   string
+	At       int   // how many seconds the rooms had talked
+	From, To place // To is the zero value for a student who was taken out of the class
 }
 
 // place is a seat in a room. The zero value is the place of those who wait for a seat.
@@ -91,6 +101,9 @@ type moveOrigin struct {
 	Person string // "" if no student made the move
 	At     int    // how many seconds the rooms had talked at that time
 	Closer closer `json:",omitempty"` // for a move that closes a vote; "" in a class of 0.19.0 or earlier
+
+	Automatic bool `json:",omitempty"` // the move keeps the student's "Accept if"; false in a class of 0.21.0 or earlier
+	Failed    bool `json:",omitempty"` // the sender was told so, and the record may have an earlier attempt under this number
 }
 
 // seatAt returns the state of a seat. If there is none yet, seatAt adds it.
@@ -161,6 +174,13 @@ func (s *state) sit(name string, at place, key string) {
 	x := s.seatAt(at)
 	if x.Policy = false; x.Pen == "" {
 		x.Pen = p.Name
+	}
+}
+
+// noteSeatChange keeps for the discussion that a person is about to leave their seat, if they have one.
+func (s *state) noteSeatChange(p *person, to place, at int) {
+	if p.Seat != "" && p.place != to {
+		s.SeatChanges = append(s.SeatChanges, seatChange{p.Name, at, p.place, to})
 	}
 }
 

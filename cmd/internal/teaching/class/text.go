@@ -47,6 +47,13 @@ func (c *Class) textIn(r *room, t *recap.Table) *Text {
 		x.Reason = "" // it would name the deadline or the capital that stands in for the teacher
 	}
 	c.addAnswers(r, x, t)
+	if x.Open && c.state.Unplayed {
+		x.State, x.Headline, x.Result, x.Open = "Not started", "There was no vote.", unplayedWords, false
+		for i := range x.Parties {
+			x.Parties[i].Word = ""
+		}
+		return x
+	}
 	missing := missingVotes(x, t)
 	if len(missing) > 0 {
 		who := c.words.List(missing)
@@ -65,6 +72,9 @@ func (c *Class) textIn(r *room, t *recap.Table) *Text {
 	}
 	return x
 }
+
+// unplayedWords stand in place of the result of a class that has ended in its lobby.
+const unplayedWords = "The class ended before the talks started."
 
 // missingVotes returns the capitals without a vote on a failed text that some have said no to, if
 // their yes would have passed the text in spite of the noes.

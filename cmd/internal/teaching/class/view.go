@@ -22,7 +22,17 @@ func (c *Class) clock() Clock {
 
 // madeBy says who made a move, and when. The caller holds c.mu.
 func (c *Class) madeBy(r *room, e *terms.Entry) moveOrigin {
-	return c.state.seatAt(place{r.number, e.Move.Capital}).Moves[e.Move.Number]
+	origin := c.state.seatAt(place{r.number, e.Move.Capital}).Moves[e.Move.Number]
+	if !origin.Failed {
+		return origin
+	}
+	for _, x := range c.state.incidentsIn(r.number) { // several students can have tried under this number
+		wasSent := x.Kind == notRecorded && !x.Down && !x.Unsent
+		if wasSent && x.isAttemptAt(e) {
+			return moveOrigin{Person: x.Person, At: x.At, Automatic: x.Automatic}
+		}
+	}
+	return origin
 }
 
 // byComputer reports whether the computer has given an answer. The event can be nil if there is no
@@ -34,8 +44,8 @@ func (c *Class) byComputer(r *room, answer *recap.Event) bool {
 // computerMade reports whether the computer has made a move. The first text comes from the scenario.
 // The caller holds c.mu.
 func (c *Class) computerMade(r *room, e *terms.Entry) bool {
-	origin, made := c.state.seatAt(place{r.number, e.Move.Capital}).Moves[e.Move.Number]
-	return made && origin.Person == ""
+	_, made := c.state.seatAt(place{r.number, e.Move.Capital}).Moves[e.Move.Number]
+	return made && c.madeBy(r, e).Person == ""
 }
 
 // player returns the name of a capital, and says so if the computer has acted for it.
@@ -104,7 +114,13 @@ func (c *Class) story(r *room, t *recap.Table) []Message {
 				a.Kind = "veto"
 			}
 			said.Computer = c.byComputer(r, &x)
-			said.Text = c.player(m.Capital, said.Computer) + " " + a.words(false) + "."
+			does := a.words(false)
+			if a.Kind == "if" {
+				said.verb = conditionalConsent
+			} else if c.madeBy(r, x.Entry).Automatic {
+				said.verb, does = automaticConsent, acceptsAutomatically
+			}
+			said.Text = c.player(m.Capital, said.Computer) + " " + does + "."
 		} else if said.Computer = c.computerMade(r, x.Entry); said.Computer {
 			said.Text += " The computer made this move."
 		}
@@ -221,8 +237,8 @@ func (c *Class) seatState(key string) any {
 	if who == nil {
 		return nil
 	}
-	s := &SeatState{Title: c.public.Title, Room: who.Room, Rooms: c.state.Rooms, Clock: c.clock(), Person: who.Name}
-	if who.Claim != nil && who.Claim.Key != key {
+	s := &SeatState{Title: c.public.Title, Room: who.Room, Rooms: c.state.Rooms, Clock: c.clock(), Person: who.Name, Ended: c.state.Ended}
+	if who.Claim != nil && who.Claim.Key != key && !s.Ended {
 		s.Claim = &Claim{who.Name, who.Claim.Number, who.Claim.Admitted}
 	}
 	if who.Seat == "" {

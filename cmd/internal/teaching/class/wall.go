@@ -64,6 +64,8 @@ func (c *Class) wallState() *WallState {
 		switch {
 		case x.Signed:
 			yes++
+		case c.state.Unplayed:
+			s.Reason = unplayedWords
 		case !x.Open || len(refusals) > 0:
 			no++
 		}

@@ -131,10 +131,11 @@ function incidents(rooms) {
 
 /** people returns the students, their notes and the news. Each list is shut at first, since the
     page is often on the wall. */
-function people({ students = [], notes = [], news = [], capitals = [] }) {
+function people({ students = [], seatChanges = [], notes = [], news = [], capitals = [] }) {
   const name = (id) => capitals.find((c) => c.id === id)?.name ?? id;
   const list = (title, lines) => lines.length > 0 && h("details", {}, h("summary", {}, `${title} (${lines.length})`), h("ul", {}, lines.map(([about, words]) => h("li", {}, h("span.sub", {}, `${about}: `), words))));
   return [list("Students", students.filter((s) => s.name).map((s) => [s.seat ? `Room ${s.room}, ${name(s.seat)}` : "No seat", s.left ? `${s.name} (left the class)` : s.name])),
+    list("Changes of seat", seatChanges.map((s) => [`Room ${s.room}, ${s.minute} min, ${name(s.seat)}${s.person ? ` (${s.person})` : ""}`, s.text])),
     list("Private notes", notes.map((n) => [`Room ${n.room}, ${n.minute} min, ${name(n.from)}${n.person ? ` (${n.person})` : ""} to ${name(n.to)}`, n.text])),
     list("News", news.map((n) => [`${n.minute} min, to ${n.to}`, n.text]))];
 }

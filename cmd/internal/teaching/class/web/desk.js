@@ -31,14 +31,16 @@ class Desk {
     this.claims = new Part(h("div", { "aria-live": "polite" }), (claims) => claims.map(({ person, number }) => h("section.card.stop", {}, h("h2", {}, `A phone wants to join as ${person}`),
       h("p", {}, `It shows the number ${number}. Does it belong to ${person}?`),
       h("div.pair", {}, this.button("Let it in", () => this.send("claim", { person, number, on: true })), this.button("Keep it out", () => this.send("claim", { person, number, on: false }))))));
-    this.doors = new Part(h("div.row.doors"), (closed) => [this.button("Add a room", (e) => this.addRoom(e.target)),
+    this.doors = new Part(h("div.row.doors"), ({ closed, full }) => [!full && this.button("Add a room", (e) => this.addRoom(e.target)),
       this.button(closed ? "Open joining" : "Close joining", () => this.send("joining", { on: closed })), closed && h("span.sub", {}, "Nobody new can join.")]);
     this.hint = new Part(h("div", { "aria-live": "polite" }), (words) => words && h("section.card.column", {}, h("p", {}, words), this.button("Try again", () => this.send("address"))));
     this.messages = new Part(h("div", { "aria-live": "polite" }), (list) => list.length > 0 && h("section.card", {}, h("h2", {}, "Messages"), h("ul", {}, list.slice(-3).reverse().map((m) => h("li", {}, `${m.minute} min: ${m.text}`)))));
     this.news = new News(this);
     this.machines = new Machines(this);
-    put(document.body, h("header.bar", {}, h("span.brand", {}, "Parley"), this.title, h("span.gap"), this.where.el, this.button("QR code", () => this.openCode()),
-      h("a.btn", { href: "wall", target: "wall" }, "Projector view"), h("button.btn.main", { type: "button", onclick: () => this.end() }, "End and discuss")),
+    this.qr = this.button("QR code", () => this.openCode());
+    this.ender = h("button.btn.main", { type: "button", onclick: () => this.end() });
+    put(document.body, h("header.bar", {}, h("span.brand", {}, "Parley"), this.title, h("span.gap"), this.where.el, this.qr,
+      h("a.btn", { href: "wall", target: "wall" }, "Projector view"), this.ender),
     h("main", {}, this.offline, this.notice, this.table, this.doors.el, this.text.el),
     h("aside", { "aria-label": "Clock, help and news" }, this.time, this.ended, this.claims.el, this.needs.el, this.waiting.el, this.hint.el, this.news.el, this.machines.el, this.messages.el));
   }
@@ -48,6 +50,7 @@ class Desk {
   }
 
   show(state) {
+    if (state.ended && !this.state?.ended) document.querySelector("dialog[open]")?.close(); // another tab has ended the class
     this.state = state;
     const { title, code, address, network, clock, people, rooms } = state;
     document.title = `${title} · your desk`;
@@ -55,7 +58,9 @@ class Desk {
     this.where.show({ network, code, address });
     this.clock.show(clock);
     this.times.show(clock.phase);
-    this.time.hidden = state.ended;
+    for (const el of [this.time, this.where.el, this.qr, this.doors.el, this.waiting.el, this.news.el]) el.hidden = Boolean(state.ended);
+    this.machines.el.hidden = Boolean(state.ended) && !rooms.some((room) => room.text.open); // a vote that is still open waits for a repair
+    setText(this.ender, state.ended ? "Discuss" : "End and discuss");
     this.ended.hidden = !state.ended;
     const scored = rooms.some((room) => room.seats.some((seat) => typeof seat.points === "number"));
     this.heads.show(["Room", "Seat", people === 1 ? "1 student" : `${people} students`, "Vote", scored ? "Worth to them" : "", "Since"]);
@@ -63,10 +68,10 @@ class Desk {
       if (!this.rooms.has(room.room)) this.rooms.set(room.room, new Part(this.table.appendChild(h("tbody")), (r) => this.drawRoom(r)));
       const part = this.rooms.get(room.room);
       part.el.className = stuck ? "stuck" : "";
-      part.show({ ...room, state: text.state });
+      part.show({ ...room, state: text.state, ended: state.ended });
     }
     this.text.show(rooms.length === 1 ? rooms[0].text : null);
-    this.doors.show(Boolean(state.closed));
+    this.doors.show({ closed: Boolean(state.closed), full: state.full });
     this.claims.show(state.claims ?? []);
     this.needs.show(state.needs ?? null);
     this.waiting.show({ names: state.waiting, places: this.places });
@@ -77,7 +82,7 @@ class Desk {
     this.redrawDialog?.();
   }
 
-  drawRoom({ room, state, since, seats }) {
+  drawRoom({ room, state, since, seats, ended }) {
     return seats.map((seat, i) => h("tr", {}, i === 0 && h("th", { rowspan: seats.length, scope: "rowgroup" },
       h("button.room", { type: "button", "data-key": "room", onclick: () => this.openRoom(room) }, h("b", {}, h("span.sr", {}, "Room "), String(room)), h("span", {}, state, h("small", {}, since)))),
     h("td.who", {}, h("b", {}, seat.name)),
@@ -85,7 +90,7 @@ class Desk {
     h(`td.says.${seat.sign || "none"}`, {}, h("span", {}, sign(seat.sign), h("span.word", {}, seat.word))),
     h("td.worth-cell", {}, typeof seat.points === "number" && h("span", {}, h("span", {}, String(seat.points)), worth(seat))),
     h("td.since", {}, seat.minutes ? `${seat.minutes} min` : "now"),
-    h("td.more", {}, h("button.btn.plain", { type: "button", "data-key": seat.id, "aria-label": `More for ${seat.name}, room ${room}`, onclick: () => this.openSeat(room, seat.id) }, "⋯"))));
+    h("td.more", {}, !ended && h("button.btn.plain", { type: "button", "data-key": seat.id, "aria-label": `More for ${seat.name}, room ${room}`, onclick: () => this.openSeat(room, seat.id) }, "⋯"))));
   }
 
   /** drawTimes returns the buttons below the clock. */
@@ -170,10 +175,11 @@ class Desk {
   openRoom(number) {
     const pick = () => {
       const { text, notes, seats } = this.room(number);
-      return { text, notes, names: Object.fromEntries([["all", "all"], ...seats.map((seat) => [seat.id, seat.name])]) };
+      const closes = text.open && this.state.clock.phase !== "lobby" && !this.state.ended;
+      return { text, notes, closes, names: Object.fromEntries([["all", "all"], ...seats.map((seat) => [seat.id, seat.name])]) };
     };
-    const el = this.open(`Room ${number}`, pick, ({ text, notes, names }) => [drawText(text),
-      text.open && this.button("Close the vote", () => {
+    const el = this.open(`Room ${number}`, pick, ({ text, notes, closes, names }) => [drawText(text),
+      closes && this.button("Close the vote", () => {
         el.close();
         this.send("close", { room: number });
       }), notes.length > 0 && h("section.notes", {}, h("h3", {}, "Notes"), h("ol", {}, notes.map((n) => h("li", {}, h("span.sub", {}, `${n.minute} min · ${n.person}, ${names[n.from]} to ${names[n.to]}: `), n.text))))]);
@@ -197,8 +203,12 @@ class Desk {
   }
 
   async end() {
-    const words = "This closes all votes. The next page shows everybody's points. If this screen is on the projector, the class will see them.";
-    if (await confirmed("End the talks and discuss?", "End and discuss", h("p", {}, words)) && await this.send("end")) location.href = "after";
+    const words = "The next page shows everybody's points. If this screen is on the projector, the class will see them.";
+    const { ended, clock } = this.state;
+    const effect = clock.phase === "lobby" ? "The talks have not started, and cannot start afterwards." : "This closes all votes.";
+    const agrees = ended ? await confirmed("Open the discussion?", "Discuss", h("p", {}, words))
+      : await confirmed("End the talks and discuss?", "End and discuss", h("p", {}, `${effect} ${words}`));
+    if (agrees && await this.send("end")) location.href = "after";
   }
 }
 

@@ -44,12 +44,10 @@ export function follow(address, { show, lost, none }) {
 
   /** @param {News} news */
   function take(news) {
+    if (news.lost) lost(true);
+    else if (news.none || news.data) lost(false); // "no seat" is an answer, too
     if (news.none) none?.();
-    else if (news.lost) lost(true);
-    else if (news.data) {
-      lost(false);
-      show(JSON.parse(news.data));
-    }
+    else if (news.data) show(JSON.parse(news.data));
   }
 
   /**

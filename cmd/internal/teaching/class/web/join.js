@@ -5,9 +5,10 @@ import { dialog } from "../../../web/shared/dialog.js";
 import { Part, post, ready } from "./shared.js";
 
 const REFRESH = 2000; // ms between two looks at the seats
+const ENDED = 410; // the HTTP status of a class that has ended
 
 export class Join {
-  /** Join calls joined when the person has joined. */
+  /** Join calls joined when the person has joined, or the class has ended. */
   constructor(joined) {
     this.joined = joined;
     this.code = /\d{4}$/.exec(location.pathname)?.[0] ?? "";
@@ -65,8 +66,10 @@ export class Join {
     } catch {
       return this.ask("The server did not respond. Type the code again.");
     }
+    if (response.status === ENDED) return this.joined();
     const answer = await response.json().catch(() => ({}));
     if (!response.ok) return this.ask(answer.error ?? "No class has this code. Check the code on the projector.");
+    if (code !== this.code) this.chosen = { room: 0, seat: "" }; // that was a seat of another class
     this.code = code;
     this.showNotice("");
     if (!location.pathname.endsWith(code)) history.replaceState(null, "", code); // a reload keeps the code
@@ -78,6 +81,7 @@ export class Join {
     const response = await fetch(`join/${this.code}`, { cache: "no-store" }).catch(() => null);
     const answer = response?.ok && await response.json().catch(() => null);
     if (answer && this.places.isConnected) this.show(answer);
+    if (response?.status === ENDED) this.joined();
     if (response?.status === 404) this.ask("Type the code shown on the projector.");
   }
 
@@ -142,6 +146,13 @@ export class Join {
       this.send(e, true);
     };
     const el = dialog(question, h("button.btn", { type: "button", onclick: other }, "No, I am somebody else"), h("button.btn.main", { type: "button", onclick: same }, "Yes, that is me"));
+  }
+
+  /** end tells a person without a seat that the class has ended. */
+  end() {
+    this.asked = "";
+    put(document.body, h("main.join", {}, h("div", {}, h("h1", {}, "The class has ended."), h("p", {}, "To join the next class, keep this page open."))));
+    ready();
   }
 
   /** wait shows a page to a person who has no seat, or whose other phone must agree first. */

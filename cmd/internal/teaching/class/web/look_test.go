@@ -47,6 +47,9 @@ var pageStates = []struct {
 	}, ""},
 	{"seat-brief", "/4271", nil, `document.querySelector("[data-tab=brief]").click()`},
 	{"seat-notes", "/4271", nil, `document.querySelector("[data-tab=notes]").click()`},
+	{"seat-ended", "/4271", func(s *fakeServer) { s.end("seat") }, ""},
+	{"wall-ended", "/wall?ended", func(s *fakeServer) { s.end("wall") }, ""},
+	{"desk-ended", "/desk?ended", func(s *fakeServer) { s.end("desk") }, ""},
 	{"desk", "/desk", nil, ""},
 	{"desk-lobby", "/desk", func(s *fakeServer) {
 		state := s.states["desk"]

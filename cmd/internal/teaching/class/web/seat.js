@@ -15,6 +15,7 @@ class Seat {
     this.clock = new Clock();
     this.offline = h("p.notice", { role: "status", hidden: true });
     this.notice = h("p.notice", { role: "status", hidden: true });
+    this.ended = h("p.notice", { role: "status", hidden: true }, "The class has ended.");
     this.machine = h("p.notice", { role: "status", hidden: true });
     this.claim = claimPart((body) => this.send("seat/claim", body));
     this.table = new Table(this);
@@ -24,6 +25,7 @@ class Seat {
       (own || limits.length > 0) && h("section.card.words", {}, h("h2", {}, "For you"), h("p.sub", {}, "Only you can read this."), own && h("p", {}, own), limits.map((limit) => h("p", {}, h("b", {}, limit)))),
       !common && !own && !limits.length && h("p.sub", {}, "The scenario has no brief for you. Your teacher will explain your role.")]);
     this.hand = h("button.btn", { type: "button", onclick: () => this.send("seat/hand", { on: !this.state.hand }) });
+    this.aboutHand = h("p.sub", {}, "This tells your teacher that you have a question.");
     this.notes = new Notes(this);
     this.story = new Part(h("ol.card.story"), (lines) => (lines.length ? lines.map((l) => h("li", {}, h("span.sub", {}, `${l.minute} min`), h(`span.${l.sign || "none"}`, {}, l.text)))
       : h("li", {}, "Nothing has happened yet.")));
@@ -31,9 +33,9 @@ class Seat {
     this.fresh = h("b.fresh", { hidden: true }, "new");
     this.tabs = h("nav", {}, Object.entries(TABS).map(([id, words]) => h("button", { type: "button", "data-tab": id, onclick: () => this.open(id) },
       h("span", {}, words, " ", { notes: this.unread, text: this.fresh }[id]))));
-    this.parts = { text: [this.news.el, this.table.el], brief: [this.brief.el, h("div.column", {}, h("button.btn.main", { type: "button", onclick: () => this.open("text") }, "See the plan and try values"), this.hand, h("p.sub", {}, "This tells your teacher that you have a question."))], notes: this.notes.el, story: this.story.el };
+    this.parts = { text: [this.news.el, this.table.el], brief: [this.brief.el, h("div.column", {}, h("button.btn.main", { type: "button", onclick: () => this.open("text") }, "See the plan and try values"), this.hand, this.aboutHand)], notes: this.notes.el, story: this.story.el };
     this.body = h("div.body");
-    this.el = h("div.seat", {}, h("header.head", {}, h("div", {}, this.name, this.who), this.clock.el), this.offline, this.claim.el, this.machine, this.notice, h("main", {}, this.body, this.table.acts.el), this.tabs);
+    this.el = h("div.seat", {}, h("header.head", {}, h("div", {}, this.name, this.who), this.clock.el), this.ended, this.offline, this.claim.el, this.machine, this.notice, h("main", {}, this.body, this.table.acts.el), this.tabs);
     this.open("text");
   }
 
@@ -62,6 +64,8 @@ class Seat {
     setText(this.name, seat.name);
     setText(this.who, (rooms > 1 ? `Room ${room} · ` : "") + (others.length ? `you and ${and(others)} · ${pen === person ? "you hold" : `${pen} holds`} the pen` : person));
     this.clock.show(clock);
+    this.ended.hidden = !state.ended;
+    for (const el of [this.clock.el, this.hand, this.aboutHand]) el.hidden = Boolean(state.ended);
     this.machine.hidden = !state.machine;
     setText(this.machine, state.machine ?? "");
     this.table.show(state);
@@ -110,7 +114,7 @@ class Seat {
   }
 
   lost(lost) {
-    this.offline.hidden = !lost;
+    this.offline.hidden = !lost || Boolean(this.state?.ended);
     setText(this.offline, lost ? "No connection. Trying again." : "");
     for (const part of [this.table.el, this.table.acts.el, this.notes.send, this.hand]) part.disabled = lost;
   }
@@ -142,24 +146,28 @@ class Notes {
     this.el = [this.about, this.list.el, this.form];
   }
 
-  show({ seat, capitals, notes, notesOn }) {
+  show({ seat, capitals, notes, notesOn, ended }) {
     setText(this.about, notesOn ? "Your teacher can read the notes." : "Your teacher has turned off notes. Talk to the others in person.");
-    this.form.hidden = !notesOn;
+    this.form.hidden = !notesOn || Boolean(ended);
     this.to.show(capitals.filter((c) => c.id !== seat.id));
     this.list.show({ list: notes, name: Object.fromEntries(capitals.map((c) => [c.id, c.name])), own: seat.id });
   }
 }
 
-const seat = new Seat();
+let seat = new Seat();
 const join = new Join(() => connect());
 const connect = follow("seat/events", {
   lost: (lost) => {
     seat.lost(lost);
     join.lost(lost);
   },
-  none: () => join.open(),
+  none: () => {
+    if (seat.state) seat = new Seat(); // the next seat may be in another class
+    join.open();
+  },
   show: (state) => {
-    if (!state.seat) return join.wait(state);
+    if (state.ended) join.code = ""; // the next class would count it as a wrong one
+    if (!state.seat) return state.ended ? join.end() : join.wait(state);
     const first = seat.show(state);
     if (first && !join.opened) seat.say(`Welcome back, ${state.person}.`, 4);
     if (first && (join.opened || state.clock.phase === "lobby")) seat.open("brief");

@@ -190,6 +190,13 @@ func (s *fakeServer) notify() {
 	s.changed = make(chan struct{})
 }
 
+// end changes the state of a page to that of a class that has ended. The caller holds s.mu.
+func (s *fakeServer) end(page string) {
+	state := s.states[page]
+	state["ended"], state["clock"].(object)["phase"] = true, "over"
+	delete(state, "needs")
+}
+
 // saveDiscussion writes the page for the discussion to a file, and returns its address.
 func saveDiscussion(t *testing.T, state object) string {
 	t.Helper()

@@ -68,15 +68,22 @@ class Wall {
     const several = rooms.length > 1;
     this.el.hidden = Boolean(this.blank);
     const { headline, reason, address, qr, people, closed } = state;
-    this.view.show({ lobby: { view: "lobby", code: state.code, address, qr, people, closed }, text: { view: "text", ...room, several }, table: { view: "table", headline, reason, rooms },
-      machines: { view: "machines", ...state.machines?.[this.room % rooms.length], several } }[this.shown]);
+    const shown = { lobby: { view: "lobby", code: state.code, address, qr, people, closed }, text: { view: "text", ...room, several }, table: { view: "table", headline, reason, rooms },
+      machines: { view: "machines", ...state.machines?.[this.room % rooms.length], several } }[this.shown];
+    this.view.show({ ...shown, ended: state.ended });
     this.fit();
   }
 
-  lobby({ code: digits, address, qr, people, closed }) {
+  /** time is what stands in the corner of a view. */
+  get time() {
+    return this.state.ended ? h("p.ended", {}, "The class has ended.") : this.clock.el;
+  }
+
+  lobby({ code: digits, address, qr, people, closed, ended }) {
     const here = h("p.quiet", {}, people === 1 ? "1 student is here" : `${people} students are here`);
-    setText(this.headline, closed ? "Joining is closed." : digits || "Ask your teacher for the code.");
-    if (closed || !digits) return h("section.text", {}, h("div"), h("div.why", {}, this.headline, here));
+    const refusal = ended ? "The class has ended." : closed && "Joining is closed.";
+    setText(this.headline, refusal || digits || "Ask your teacher for the code.");
+    if (refusal || !digits) return h("section.text", {}, h("div"), h("div.why", {}, this.headline, here));
     return h("section.lobby", {}, code(qr), h("div", {}, h("p", {}, address.startsWith("127.") ? "Only on this laptop:" : "Scan, or open", h("br"), h("b", {}, address)), this.headline, here));
   }
 
@@ -97,7 +104,7 @@ class Wall {
       if (answers[p.id]?.notYet) return p.word;
       return kind(p) === "no" && !answers[p.id].still && answers[p.id].ground || p.word;
     };
-    return h("section.text", {}, h("header", {}, h("p.quiet", {}, several ? `Room ${room} · ${title}` : title, h("br"), rule, veto && [h("br"), veto]), this.clock.el),
+    return h("section.text", {}, h("header", {}, h("p.quiet", {}, several ? `Room ${room} · ${title}` : title, h("br"), rule, veto && [h("br"), veto]), this.time),
       h("div.why", {}, this.headline, h("p", {}, [result || reason, lost].filter(Boolean).join(" "))),
       h(rows.length > 4 ? "dl.terms.many" : "dl.terms", {}, rows.map((row) => h(cited.includes(row.term) ? "div.cited" : "div", {}, h("dt", {}, row.title), h("dd", {}, valueOf(row) || "–")))),
       h("ul.seats", {}, [...named.map((p) => (p.sign === "no" ? { ...p, word: refusal(p) } : p)), ...others]
@@ -112,7 +119,7 @@ class Wall {
     const list = h(columns > 2 ? "ol.columns.narrow" : columns > 1 ? "ol.columns" : "ol", {}, rooms.map(({ room, state, signed, parties }) => h(signed ? "li.signed" : "li", {},
       h("b", {}, h("span.sr", {}, "Room "), String(room)), h(columns > 2 ? "span.sr" : "span", {}, state), parties.length > FEW ? counted(parties) : parties.map(party))));
     list.style.setProperty("--rows", Math.ceil(rooms.length / columns));
-    return h("section.rooms", {}, h("header", {}, h("div", {}, this.headline, h("p", {}, reason)), this.clock.el),
+    return h("section.rooms", {}, h("header", {}, h("div", {}, this.headline, h("p", {}, reason)), this.time),
       list);
   }
 
@@ -124,7 +131,7 @@ class Wall {
     const row = (m) => h(m.up ? "tr" : "tr.down", {}, h("th", { scope: "row" }, m.name), h("td", {}, m.noVote ? "non-voter" : m.role), [m.term, m.last, m.commit].map((n) => h("td", {}, m.up ? String(n) : "")));
     const table = (some) => h("table", {}, h("thead", {}, h("tr", {}, ["Node", "Role", "Term", "Log", "Commit"].map((words) => h("th", { scope: "col" }, words)))), h("tbody", {}, some.map(row)));
     const half = Math.ceil(machines.length / 2);
-    return h("section.machines", {}, h("header", {}, h("div", {}, this.headline, h("p", {}, several ? `Room ${room} · ${reason}` : reason)), this.clock.el),
+    return h("section.machines", {}, h("header", {}, h("div", {}, this.headline, h("p", {}, several ? `Room ${room} · ${reason}` : reason)), this.time),
       h("div.both", {}, many ? [table(machines.slice(0, half)), table(machines.slice(half))] : [h("div.network", {}, network.svg), table(machines)]),
       h("p.sr", {}, network.words.textContent),
       h("ol", {}, story.map((s) => h("li", {}, h("span.quiet", {}, `${s.minute} min `), s.text))));

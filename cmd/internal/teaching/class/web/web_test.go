@@ -440,6 +440,9 @@ func TestDesk(t *testing.T) {
 	}
 	s.change("desk", func(state object) { state["ended"] = true })
 	p.Await(`((text) => text.includes("The class has ended") && !text.includes("left to talk"))(document.querySelector("aside").innerText)`)
+	const offers = `[...document.querySelectorAll(".bar .btn, .code, .doors .btn, .more .btn, .news .btn, .person select, dialog[open]")]
+		.filter((e) => e.checkVisibility()).map((e) => e.textContent).join()`
+	p.Await(offers + ` === "Projector view,Discuss"`)
 }
 
 // TestSavedDiscussion checks that the saved page for the discussion works without a server.
