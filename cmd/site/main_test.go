@@ -179,6 +179,7 @@ func testExercise(t *testing.T, address string) {
 	waitForText("Hints")
 	click(".brief li", "lapsed")
 	waitForText("What happened: lapsed")
+	waitForText("Not passed yet: 6 of 20 points.") // without another click on Check
 	browser.Eval[int](p, `(() => {
 		const {editor} = parley.workbench;
 		editor.replace(editor.text.replace("by: london}", "by: london}\n  - {at: 1d, consent: truce, by: [kyiv, moscow]}"));

@@ -98,13 +98,13 @@ func (e *Engine) exercise(ctx context.Context, q *question, progress func(any)) 
 	if w.Answers, err = lesson.NormalizeAnswers(l, w.Answers); err != nil {
 		return nil, err
 	}
-	var g *lesson.Grade
+	var g, passed *lesson.Grade
 	switch q.Do {
 	case "":
 	case "predict":
 		err = predict(l, &w)
 	case "check":
-		g, err = e.check(ctx, l, &w, progress)
+		g, passed, err = e.check(ctx, l, &w, progress)
 	case "hint":
 		w.Hints = min(max(w.Hints, 0)+1, len(l.Hints)+1)
 	case "solution":
@@ -118,6 +118,9 @@ func (e *Engine) exercise(ctx context.Context, q *question, progress func(any)) 
 	x := show(l, &w)
 	if g != nil {
 		x.grade(g)
+	}
+	if passed != nil {
+		x.Result += fmt.Sprintf(" Your saved file still gets %d of %d points, for the version that passed.", passed.Points, passed.Of)
 	}
 	return x, nil
 }
@@ -136,20 +139,30 @@ func predict(l *exercises.Lesson, w *lesson.Work) error {
 	return nil
 }
 
-// check plays and grades the file, as `parley lesson check` does.
-func (e *Engine) check(ctx context.Context, l *exercises.Lesson, w *lesson.Work, progress func(any)) (*lesson.Grade, error) {
+// check plays and grades the file, as `parley lesson check` does. If the file no longer passes, it also
+// grades the version that did, since the teacher's report counts that one.
+func (e *Engine) check(ctx context.Context, l *exercises.Lesson, w *lesson.Work, progress func(any)) (g, passed *lesson.Grade, err error) {
 	if s, _ := parseWork(w.Text); s == nil {
-		return nil, errMistake
+		return nil, nil, errMistake
 	}
-	g, err := lesson.GradeFiles(ctx, l, w.Files(l), &checkPlayer{e, progress, 0}, lesson.Options{First: w.Predictions()})
-	if err != nil {
-		return nil, err
+	player, options := &checkPlayer{e, progress, 0}, lesson.Options{First: w.Predictions()}
+	if g, err = lesson.GradeFiles(ctx, l, w.Files(l), player, options); err != nil {
+		return nil, nil, err
 	}
 	if len(g.Unanswered) > 0 {
-		return nil, errors.New("predict the outcome first")
+		return nil, nil, errors.New("predict the outcome first")
 	}
 	w.Record(g, time.Now())
-	return g, nil
+	if g.Passed || len(w.PassedFiles) == 0 {
+		return g, nil, nil
+	}
+	files := maps.Clone(l.Files)
+	maps.Copy(files, w.PassedFiles)
+	if passed, err = lesson.GradeFiles(ctx, l, files, player, options); err != nil || !passed.Passed {
+		return g, nil, ctx.Err() // the report does not count such a version either
+	}
+	w.Points = passed.Points
+	return g, passed, nil
 }
 
 // checkPlayer plays the runs that the checks of an exercise need: see [lesson.Player]. After each

@@ -2,6 +2,7 @@ package editor_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -72,6 +73,12 @@ func TestExercise(t *testing.T) {
 	if try := x["tries"].([]any)[0].(object); try["sign"] != "yes" || try["title"] != "run 1" || try["says"] != "Both accept." {
 		t.Errorf("the first run of the right file is %v, want the sign “yes”, day 2, and “Both accept.”", try)
 	}
+	solved := work["text"]
+	work["text"] = strings.Replace(solved.(string), "by: [kyiv, moscow]}", "by: [kyiv]}", 1)
+	if x = do("check"); !strings.Contains(x["result"].(string), "Your saved file still gets 18 of 20 points") || fmt.Sprint(work["points"]) != "18" {
+		t.Errorf("an experiment after the pass: got the result %q and %v points in the work, want the 18 of the pass", x["result"], work["points"])
+	}
+	work["text"] = solved
 	if x = do("solution"); !strings.Contains(x["solution"].(string), "consent: truce") || work["solution_used"] != true || work["passed_before_solution"] != true {
 		t.Errorf("after the request for the solution: got the solution %v and the work %v; want “consent: truce” in the solution, and true for solution_used and passed_before_solution in the work", x["solution"], work)
 	}
@@ -85,8 +92,8 @@ func TestExercise(t *testing.T) {
 		t.Fatal(err)
 	}
 	folders, err := lesson.OpenAll(file)
-	if err != nil || len(folders) != 1 || folders[0].State.Checks != 3 || folders[0].State.Hints != 1 || folders[0].State.FirstAnswers["outcome"] != "adopted" {
-		t.Fatalf("OpenAll: got %d exercises and the error %v from the file %s\nwant one exercise with 3 checks, 1 hint and the first answer “adopted”", len(folders), err, b)
+	if err != nil || len(folders) != 1 || folders[0].State.Checks != 4 || folders[0].State.Hints != 1 || folders[0].State.FirstAnswers["outcome"] != "adopted" {
+		t.Fatalf("OpenAll: got %d exercises and the error %v from the file %s\nwant one exercise with 4 checks, 1 hint and the first answer “adopted”", len(folders), err, b)
 	}
 	if files, err := folders[0].Files(); err != nil || string(files["truce.yaml"]) != work["text"] || !strings.Contains(string(files[exercises.AnswersFile]), "outcome: lapsed") {
 		t.Errorf("the student's files are %s, error %v; want the text from the page, and the answer “outcome: lapsed”", files, err)

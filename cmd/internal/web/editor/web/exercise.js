@@ -6,16 +6,16 @@ import { Stopped } from "./calls.js";
 import { dialog } from "../../shared/dialog.js";
 import { choices } from "./dialogs.js";
 import { field } from "./fields.js";
+import { openPuzzles, predicted } from "./handin.js";
 import { markdown } from "./markdown.js";
-import { hasPuzzleWork } from "./puzzles/progress.js";
 import { textOf } from "./textfile.js";
 import { sign } from "../../shared/outcome.js";
 
 export class Exercise {
   /** ask asks the engine. write replaces the student's file. outcome shows the
       questions or, after them, the outcome. onpredict is called after the prediction, onresult to show
-      the task, onhelp if the board may show more, and onshow after each change. kept has the work in
-      all exercises. now is the open exercise, or null. */
+      the task, onhelp if the board may show more, and onshow after each change. kept has the student's
+      work in all exercises, handIn saves it, and list shows them. now is the open exercise, or null. */
   constructor(hooks) {
     Object.assign(this, hooks, { now: null, checked: null, queue: Promise.resolve(), drawn: new Map() });
     this.parts = { story: h("div.column"), steps: h("section.column"), predictions: h("section"), words: h("section.column"), verdict: h("div"), passed: h("div.column"),
@@ -53,7 +53,8 @@ export class Exercise {
       before. The engine sees the text and the answers of now. Its answer changes only the progress:
       the text and the answers are the student's, who may go on typing. */
   request(work, what, onProgress) {
-    const latest = () => (this.kept[work.lesson] && this.kept[work.lesson].pack === work.pack ? this.kept[work.lesson] : work);
+    const { exercises: all } = this.kept; // this student's, even if another has taken over when the engine answers
+    const latest = () => (all[work.lesson] && all[work.lesson].pack === work.pack ? all[work.lesson] : work);
     const { text, answers } = latest();
     const answer = this.queue.then(async () => {
       const x = await this.ask({ work: { ...latest(), text, answers }, do: what }, onProgress);
@@ -95,7 +96,9 @@ export class Exercise {
     const own = x.questions.filter((q) => q.text);
     const next = (words) => h("button.btn.main.next", { type: "button", onclick: this.outcome }, words);
     this.hint.disabled = !x.moreHints;
-    this.fill(parts.story, [predicting], () => [h("h2", {}, x.title), h("p.sub", {}, x.about), markdown(x.brief[0]), predicting && next("Predict what happens")]);
+    const { student } = this.kept;
+    const whose = student && [` · ${student}'s work · `, h("button.link", { type: "button", onclick: this.list }, "Not you?")];
+    this.fill(parts.story, [predicting, student], () => [h("h2", {}, x.title), h("p.sub", {}, x.about, whose || null), markdown(x.brief[0]), predicting && next("Predict what happens")]);
     this.fill(parts.steps, !predicting, () => [h("p.score", {}, asked.map((q) => sign(q.sign)),
       `Correct on the first try: ${asked.filter((q) => q.sign === "yes").length} of ${count(asked.length, "prediction")}.`),
       x.scene && h("p", {}, h("a.btn.main", { href: `#stage=${x.scene}` }, "Step through these logs")),
@@ -120,7 +123,7 @@ export class Exercise {
       ? "Your passing result and file are saved, so you can keep experimenting."
       : "You have passed this exercise.";
     this.fill(parts.passed, work.passed_at && [Boolean(work.passed_files)], () => [
-      h("p", {}, passedNote), forTeacher(this.kept)]);
+      h("p", {}, passedNote), this.handIn.form()]);
     this.fill(parts.checks, checked && [checked.checks, checked.tries], () => [lines(checked.checks),
       checked.tries && [h("p.sub", {}, `The scenario was run ${count(checked.tries.length, "time")}, with different delays each time:`),
         lines(toldOnce(checked.tries), ".tries")]]);
@@ -175,10 +178,19 @@ export class Exercise {
     else if (latest && latest !== q.first) answers.push(inWords("Then you said: ", latest, q.options));
     return h("li", {}, h("p", {}, q.ask), h("p.beside", {}, sign(q.sign), answers),
       h("p.sub", {}, q.says), q.truth ? null
-        : this.choice({ ...q, now: "" }, "Try again for half the points:", () => this.do("predict")));
+        : this.choice({ ...q, now: "" }, "Try again for half the points:", () => this.correct()));
   }
 
-  async do(what) {
+  /** correct takes another answer to a question. That changes the points, so it repeats an earlier check. */
+  async correct() {
+    const { work } = this.now;
+    this.checked = null;
+    await this.do("predict");
+    if (work.checks > 0 && this.now?.work === work) await this.do("check", true);
+  }
+
+  /** do asks the engine for something. With isQuiet, the task does not scroll to the answer. */
+  async do(what, isQuiet = false) {
     const { work } = this.now;
     if (what === "check") await this.gestures(); // a click on Run may not be in the file yet
     const { text } = work;
@@ -197,7 +209,7 @@ export class Exercise {
       this.show(x);
       if (predicting) this.onpredict();
       else if (help(work) !== before) this.onhelp();
-      this.announce(what, work.text !== text || document.activeElement.matches("textarea, input:not([type=radio], [type=range], [type=checkbox]), [contenteditable=true]"));
+      this.announce(what, isQuiet || work.text !== text || document.activeElement.matches("textarea, input:not([type=radio], [type=range], [type=checkbox]), [contenteditable=true]"));
     } catch (err) {
       put(this.news, err instanceof Stopped || this.predicting ? "" : h("span.told", {}, err.message));
       if (!(err instanceof Stopped) && this.predicting) this.say(err.message);
@@ -250,48 +262,8 @@ function help(work) {
   return [work.hints, work.solution_used, work.passed_at].join();
 }
 
-function predicted(work) {
-  return Object.keys(work.first_answers ?? {}).length > 0;
-}
-
-/**
- * begunIn returns the work that a student hands in.
- * @param {Record<string, object>} kept
- */
-export function begunIn(kept) {
-  return Object.values(kept).filter(predicted);
-}
-
-/** @param {{target: Element}} click */
-function openPuzzles({ target }) {
-  target.closest("dialog")?.close();
-  location.hash = "stage=puzzles";
-}
-
-let typedName = ""; // several forms ask for it
-
-/** forTeacher returns a form that saves the student's work in all exercises as a file. The browser
-    saves nothing until the student has typed a name. Without any work, forTeacher returns null. */
-export function forTeacher(kept) {
-  if (!begunIn(kept).length) return null;
-  const name = h("input", { "aria-label": "Your name", placeholder: "Your name", autocomplete: "name", required: true, pattern: ".*\\S.*", title: "Your name", value: typedName,
-    oninput: () => (typedName = name.value) });
-  const save = (e) => {
-    e.preventDefault();
-    const student = name.value.trim();
-    const file = new Blob([JSON.stringify({ student, exercises: begunIn(kept) }, null, 1)], { type: "application/json" });
-    h("a", { href: URL.createObjectURL(file), download: `${student.replace(/[^\p{L}\p{N}]+/gu, "-")}-exercises.json` }).click();
-  };
-  const link = h("button.link", { type: "button", onclick: openPuzzles }, "Save your puzzles too");
-  const showLink = () => (link.hidden = !hasPuzzleWork()); // the form can be older than the first puzzle
-  showLink();
-  return h("div.column", { onfocusin: showLink },
-    h("form.row", { onsubmit: save }, name, h("button.btn", {}, "Save for your teacher")),
-    h("p.sub", {}, "Exercises and puzzles are saved as separate files. ", link));
-}
-
-/** exercises shows a list of all exercises, with the student's progress. */
-export function exercises(list, kept, open) {
+/** exercises shows a list of all exercises, with the student's progress, and the form that saves it. */
+export function exercises(list, kept, open, form) {
   const own = Object.values(kept).filter((work) => work.pack).map((work) => ({ title: work.title, about: "from your teacher", work }));
   const rows = [...own, ...list].filter((x) => !x.command).map((fresh) => {
     const work = kept[fresh.work.lesson];
@@ -323,8 +295,7 @@ export function exercises(list, kept, open) {
     h("button.btn", { type: "button", onclick: () => pick.click() }, "Open your teacher's exercise"), pick,
     h("button.btn", { type: "button", onclick: openPuzzles }, "Raft puzzles"));
   const commands = list.filter((x) => x.command).map((x) => h("p.sub", {}, x.command));
-  const el = dialog("Exercises", buttons, wrong, choices(rows, choose), commands,
-    forTeacher(kept) ?? h("p.sub", {}, "Your work stays in this browser. When you are done, save it here as a file for your teacher."));
+  const el = dialog("Exercises", buttons, wrong, form, choices(rows, choose), commands);
 }
 
 /**

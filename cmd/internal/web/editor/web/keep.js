@@ -1,6 +1,9 @@
 // Except in `parley edit`, the browser stores the open file, the recent files, and the work in the
 // exercises. If it cannot store them, the page works, but they are lost when the page is closed.
 // All tabs share what is stored. So a tab reads it before each change, and adds only its own news.
+//
+// The exercises belong to a student: {owner, student, exercises}, where owner is an id that outlasts
+// a change of the name. The student of a new page is stored at the top, and her classmates in others.
 
 const KEY = "parley.workbench";
 const VERSION = 2; // of what is stored; without a version, it is 1
@@ -11,8 +14,18 @@ export class Kept {
   /** id names the open file in this tab, so that its versions replace each other. seen has the work
       in each exercise as this tab last read or stored it. */
   constructor() {
-    const { text, from, board, exercise, exercises } = this.read();
-    Object.assign(this, { id: newID(), text, from, board, exercise, exercises, seen: structuredClone(exercises) });
+    const all = this.read();
+    const { text, from, board, exercise } = all;
+    Object.assign(this, { id: newID(), text, from, board, exercise });
+    this.become(all);
+  }
+
+  /** become makes this tab that of a student. */
+  become({ owner, student, exercises }) {
+    this.owner = owner;
+    this.student = student;
+    this.exercises = exercises;
+    this.seen = structuredClone(exercises);
   }
 
   /** read returns what is stored. If a newer Parley has stored it, read returns nothing and sets
@@ -25,8 +38,9 @@ export class Kept {
       all = {};
     }
     this.newer = all.version > VERSION;
-    const { recent, exercises, ...file } = this.newer ? {} : all;
+    const { recent, exercises, owner = "", student = "", others, ...file } = this.newer ? {} : all;
     return { ...NO_FILE, ...file, text: String(file.text ?? ""), from: String(file.from ?? ""), exercises: exercises ?? {},
+      owner, student, others: Array.isArray(others) ? others.filter((s) => s?.exercises) : [],
       recent: Array.isArray(recent) ? recent.filter((r) => typeof r?.text === "string") : [] };
   }
 
@@ -45,8 +59,91 @@ export class Kept {
 
   /** isEmpty says that this browser has no work of an earlier visit. */
   get isEmpty() {
-    const { text, recent, exercises } = this.read();
-    return !this.newer && !text && !recent.length && !Object.keys(exercises).length;
+    const { text, recent } = this.read();
+    return !this.newer && !text && !recent.length && !this.students.length;
+  }
+
+  /** students has all who have stored work in exercises. */
+  get students() {
+    return studentsIn(this.read()).filter(hasWork);
+  }
+
+  /** others has their names, except that of this tab's student. */
+  get others() {
+    return this.students.filter((s) => s.owner !== this.owner).map((s) => s.student);
+  }
+
+  /** changeWork is like change, and first stores this tab's work. The function also gets its student. */
+  changeWork(run) {
+    const stored = this.change((all) => run(all, this.merge(all)));
+    if (stored) this.seen = structuredClone(this.exercises);
+    return stored;
+  }
+
+  rename(student) {
+    this.changeWork((_, own) => (own.student = student));
+    this.student = student;
+  }
+
+  /** switchTo takes up the work of a student, who can be new. No exercise may be open. It returns false,
+      and changes nothing, if the browser cannot store the present work. */
+  switchTo(student) {
+    let next;
+    const stored = this.changeWork((all) => {
+      next = studentsIn(all).find((s) => isSameName(s.student, student)) ?? newStudent(student);
+      putFirst(all, next);
+    });
+    if (stored) this.become(next);
+    return stored;
+  }
+
+  /** addSaved adds the work of a saved file. No exercise may be open. Of two texts, that with less progress becomes a recent
+      file. It returns the exercises that it leaves out, since the student has begun another version of them here. */
+  addSaved(saved) {
+    const skipped = [];
+    const spare = [];
+    this.changeWork(() => {}); // takes in the work of other tabs
+    for (const work of saved) {
+      const here = this.exercises[work.lesson];
+      if (!here?.first_answers) {
+        this.exercises[work.lesson] = work;
+      } else if (here.pack !== work.pack) {
+        skipped.push(work.title ?? work.lesson);
+      } else {
+        const isAhead = Boolean(work.passed_at) === Boolean(here.passed_at) ? work.checks > here.checks : Boolean(work.passed_at);
+        const [ahead, behind] = isAhead ? [work, here] : [here, work];
+        const { first_answers, started } = work.started < here.started ? work : here;
+        const answers = { ...behind.answers, ...ahead.answers };
+        this.exercises[work.lesson] = { ...ahead, ...progress(ahead, behind), first_answers, started, answers };
+        if (behind.text !== ahead.text) spare.push({ title: `${work.title ?? work.lesson}, another version`, text: behind.text });
+      }
+    }
+    const stored = this.change((all) => {
+      this.ownIn(all).exercises = this.exercises;
+      for (const file of spare) add(all, file);
+    });
+    if (stored) this.seen = structuredClone(this.exercises);
+    return skipped;
+  }
+
+  /** forgetWork removes the exercises of some students. If this tab's is among them, no exercise may be open. */
+  forgetWork(owners) {
+    const next = newStudent("");
+    const isOwn = owners.includes(this.owner);
+    const stored = this.change((all) => {
+      if (isOwn || owners.includes(all.owner)) putFirst(all, next);
+      all.others = all.others.filter((s) => !owners.includes(s.owner));
+    });
+    if (stored && isOwn) this.become(next);
+    return stored;
+  }
+
+  /** ownIn finds this tab's student in what is stored, or adds her. */
+  ownIn(all) {
+    const { owner, student } = this;
+    if (all.owner === owner) return all;
+    if (!all.others.some((s) => s.owner === owner)) all.others.push({ owner, student, exercises: {} });
+    return all.others.find((s) => s.owner === owner);
   }
 
   /** recent has the stored files, except the one that is open in this tab. */
@@ -60,24 +157,31 @@ export class Kept {
       (board). The page opens with them the next time. The file of another tab becomes a recent one.
       keep returns false if the browser cannot store them. */
   keep(file) {
-    const stored = this.change((all) => {
-      this.merge(all);
+    const stored = this.changeWork((all) => {
+      if (this.exercise && all.owner !== this.owner) return; // a new page is another student's, and must not open with this text
       const other = all.text !== this.text;
       if (other && file.text === (this.text || file.from) && !this.opened) return; // nothing is new in this tab
       if (other) setAside(all);
       Object.assign(all, file, { id: this.id, exercise: this.exercise, at: Date.now(), recent: all.recent.filter((r) => r.id !== this.id) });
     });
-    if (stored) Object.assign(this, file, { opened: false, seen: structuredClone(this.exercises) });
+    if (stored) Object.assign(this, file, { opened: false });
     return stored;
   }
 
   /** merge adds this tab's work in the exercises to what is stored, and takes that of other tabs. If
       two have worked on one exercise, all hints and checks count, and the other text becomes a
-      recent file. */
+      recent file. It returns the stored student. */
   merge(all) {
     const same = (a, b) => JSON.stringify(a) === JSON.stringify(b);
-    for (const id of new Set([...Object.keys(this.exercises), ...Object.keys(all.exercises)])) {
-      const [mine, seen, theirs] = [this.exercises[id], this.seen[id], all.exercises[id]];
+    const own = this.ownIn(all);
+    const isForgotten = own !== all && !hasWork(own);
+    this.student = own.student || this.student;
+    if (isForgotten && same(this.exercises, this.seen)) { // only new work brings her back
+      all.others = all.others.filter((s) => s !== own);
+      return own;
+    }
+    for (const id of new Set([...Object.keys(this.exercises), ...Object.keys(own.exercises)])) {
+      const [mine, seen, theirs] = [this.exercises[id], this.seen[id], own.exercises[id]];
       if (theirs && same(mine, seen)) {
         if (id !== this.exercise) this.exercises[id] = theirs;
         else if (!same(theirs, seen)) Object.assign(mine, progress(mine, theirs));
@@ -86,8 +190,9 @@ export class Kept {
       if (theirs && theirs.pack === mine.pack && theirs.text !== seen?.text && theirs.text !== mine.text) {
         add(all, { id: `exercise ${id}`, title: `${theirs.title ?? id}, from another tab`, text: theirs.text });
       }
-      all.exercises[id] = theirs && theirs.pack === mine.pack ? Object.assign(mine, progress(mine, theirs)) : mine;
+      own.exercises[id] = theirs && theirs.pack === mine.pack ? Object.assign(mine, progress(mine, theirs)) : mine;
     }
+    return own;
   }
 
   /** leave adds the open file, if there is one, to the recent ones. Call it before another file is
@@ -111,6 +216,34 @@ export class Kept {
 
 function newID() {
   return Math.random().toString(36).slice(2);
+}
+
+/**
+ * isSameName ignores case and spacing, as package progress does for puzzles.
+ * @param {string} a
+ * @param {string} b
+ */
+export function isSameName(a, b) {
+  const plain = (/** @type {string} */ name) => name.trim().toLowerCase().replace(/\s+/g, " ");
+  return plain(a) === plain(b);
+}
+
+function newStudent(student) {
+  return { owner: newID(), student, exercises: {} };
+}
+
+function studentsIn({ owner, student, exercises, others }) {
+  return [{ owner, student, exercises }, ...others];
+}
+
+function hasWork({ exercises }) {
+  return Object.keys(exercises).length > 0;
+}
+
+/** putFirst makes a student that of a new page, which must not open with a classmate's exercise. */
+function putFirst(all, next) {
+  const others = studentsIn(all).filter((s) => s.owner !== next.owner && hasWork(s));
+  Object.assign(all, all.exercise ? NO_FILE : {}, next, { others });
 }
 
 /** setAside adds the stored file to the recent ones. An exercise has its own place. */

@@ -23,7 +23,8 @@ import { Questions } from "./questions.js";
 import { Views } from "./views.js";
 import { BrowserStore, DiskStore } from "./stores.js";
 import { forgetFiles } from "./stored.js";
-import { begunIn, Exercise, exercises, forTeacher } from "./exercise.js";
+import { Exercise, exercises } from "./exercise.js";
+import { HandIn } from "./handin.js";
 import { Form } from "./form.js";
 import { Panes } from "./panes.js";
 import { Stage, askServer } from "./stage/stage.js";
@@ -105,7 +106,10 @@ class Workbench {
         this.editor.replace((await this.ask("edit", { text: this.editor.text, change: { plan: this.openFile.plan, ...change } })).text);
       },
     });
-    this.exercise = new Exercise({ kept: this.kept.exercises, write: (text) => this.editor.replace(text), say: (words) => this.notices.say(words),
+    this.handIn = new HandIn(this.kept, { verify: (work) => this.verify(work), list: (words) => this.exercises(words),
+      leave: () => this.written().then(() => this.exercise.queue).then(() => this.closeExercise()) });
+    this.exercise = new Exercise({ kept: this.kept, handIn: this.handIn, list: () => this.exercises(),
+      write: (text) => this.editor.replace(text), say: (words) => this.notices.say(words),
       ask: (data, onProgress) => this.engine.ask("exercise", data, onProgress), outcome: () => this.tab("outcome"), onshow: (x) => this.exerciseChanged(x), onresult: () => this.panes.show("Task"),
       gestures: () => this.whatIf.unwritten.length && this.whatIf.written,
       onhelp: () => this.changed(), onpredict: () => {
@@ -117,7 +121,7 @@ class Workbench {
     this.stage = new Stage((question) => this.engine.ask("stage", question),
       inBrowser((question) => this.engine.ask("progress", question)), true, this.isOnWebSite);
     this.stage.puzzles.list.exercises = {
-      hasWork: () => !this.opening.file && begunIn(this.kept.exercises).length > 0,
+      hasWork: () => !this.opening.file && this.handIn.begun.length > 0,
       open: () => {
         this.stage.close();
         this.exercises();
@@ -525,11 +529,35 @@ class Workbench {
     this.afterPause("keep", PAUSE.keep, () => this.keep());
   }
 
-  exercises() {
+  /** closeExercise stores the open exercise, if there is one, and shows the example that the page opens with. */
+  closeExercise() {
+    if (!this.kept.exercise) return;
+    this.keep();
+    this.openExample();
+  }
+
+  openExample() {
+    this.kept.leave(null);
+    const example = this.opening.list.examples.find((one) => one.text === this.opening.text);
+    this.replaceFile({ title: "", ...example, text: this.opening.text }, this.opening.text, null);
+  }
+
+  /** verify fails unless a part of a saved file is an exercise that this page can continue. */
+  async verify(work) {
+    const isKnown = work?.pack || this.opening.list.exercises.some((x) => x.work.lesson === work?.lesson);
+    if (!isKnown || typeof work.text !== "string") throw new Error("the file has puzzles, or an exercise that this page does not know");
+    await this.engine.ask("exercise", { work: { ...work, answers: {} }, do: "" });
+  }
+
+  /** exercises shows the list in place of any other dialog, with a message if there are words. */
+  exercises(words) {
+    document.querySelector("dialog[open]")?.close();
+    const form = this.handIn.form(words);
     exercises(this.opening.list?.exercises ?? [], this.kept.exercises, async (fresh) => {
       const now = await this.exercise.restore(fresh, this.kept.exercises[fresh.work.lesson]);
       this.open({ title: now.title, text: now.work.text }, fresh.work.text, now);
-    });
+    }, form);
+    if (words) form.querySelector("input").focus();
   }
 
   /** receiveLink opens what the page's address names: a file, or a moment of the present file. */
@@ -604,16 +632,18 @@ class Workbench {
   /** forget offers to remove files from the browser. The example that the page opens with replaces the open one. */
   forget() {
     const own = () => !this.exercise.now && this.editor.text !== this.opening.text;
-    forgetFiles(() => [...(own() ? [this.file] : []), ...this.kept.recent], (files) => {
-      const texts = files.map((file) => file.text);
+    const work = () => this.kept.students.map(({ owner, student }) => ({ owner, title: student ? `${student}'s exercises` : "Exercises without a name" }));
+    if (this.exercise.now) this.keep(); // the list has only what is stored
+    forgetFiles(() => [...(own() ? [this.file] : []), ...this.kept.recent, ...work()], async (files) => {
+      const texts = files.flatMap((file) => file.text ?? []);
+      const owners = files.flatMap((file) => file.owner ?? []);
+      if (owners.includes(this.kept.owner)) await this.handIn.hooks.leave();
       this.before = null;
       if (own() && texts.includes(this.editor.text)) {
         texts.push(this.kept.text); // what was stored before the last change
-        this.kept.leave(null);
-        const example = this.opening.list.examples.find((one) => one.text === this.opening.text);
-        this.replaceFile(example, this.opening.text, null);
+        this.openExample();
       }
-      return this.kept.forget(texts);
+      return this.kept.forget(texts) && this.kept.forgetWork(owners);
     });
   }
 
@@ -644,7 +674,7 @@ class Workbench {
     const link = far ? await linkTo(this.editor.text) : "";
     const noLink = far ? await fileIn(new URL(link).hash).then(() => "", () => "This file is too large for a link. Send the file itself.")
       : "This page is on your own computer, so a link would not work for anyone else. Send the file instead.";
-    dialogs.share({ link, noLink, text: this.editor.text, name: this.fileName, forTeacher: this.exercise.now && forTeacher(this.kept.exercises) });
+    dialogs.share({ link, noLink, text: this.editor.text, name: this.fileName, forTeacher: this.exercise.now && this.handIn.form() });
   }
 
   get fileName() {

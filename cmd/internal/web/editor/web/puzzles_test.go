@@ -187,6 +187,7 @@ func TestOnlyOwnClicksChangeProgress(t *testing.T) {
 	}
 	mustGive(t, p, []trial{
 		{`visit("p-elect.9.t2n7")`, "do not count"},
+		{`click("Try it yourself").then(() => click("Next"))` + attempt, ".t1n;"}, // it continues her attempt
 		{`visit("p-elect.0.t2n7").then(() => ` + timeOut(1) + `)` + attempt, "p-elect.1.t1;"},
 		{`click("Undo move").then(() => ` + timeOut(2) + `)` + attempt, "p-elect.1.t2;"},
 		{`goBack().then(() => click("Redo"))` + attempt, "p-elect.1.t2;"},

@@ -7,7 +7,7 @@ import { button } from "../stage/parts.js";
 /** @typedef {import("./types.js").Puzzle} Puzzle */
 /**
  * @typedef {{puzzle: Puzzle, verdict: import("./types.js").Verdict, isSolution: boolean, isOwn: boolean,
- *   isAsking: boolean, isAnswered: boolean, hint: number, onward: {words: string, href: string}}} View
+ *   isAsking: boolean, isAnswered: boolean, hint: number, onward: {words: string, href: string}, own: string}} View
  */
 
 const MOVES = { remove: "remove nodes", veto: "veto", amend: "amend once", retry: "retry", snapshot: "take snapshots",
@@ -51,7 +51,7 @@ export class Goal {
     }
     if (!isOwn) {
       const state = verdict.solved ? "Goal reached." : "Click “Next” to step through it.";
-      const tryIt = h("a.btn", { href: `#stage=${puzzle.id}` }, "Try it yourself");
+      const tryIt = h("a.btn", { href: view.own }, "Try it yourself");
       if (isSolution) return side("A solution", `${state} Watching does not count as solving the puzzle.`, tryIt);
       return side("From a link", `${state} These moves, and any that you add, do not count as your work.`, tryIt);
     }

@@ -250,12 +250,13 @@ export class Puzzles {
   /** @param {Game} game */
   showGame(game) {
     const { puzzle, frame, frames, at, isSolution, isOwn } = game;
-    const { answer = "" } = this.progress.of(puzzle);
+    const { answer = "", solved } = this.progress.of(puzzle);
+    const own = solved ? `#stage=${puzzle.id}` : this.progress.linkTo(puzzle); // a new start would replace her attempt
     const isAsking = isOwn && Boolean(frame.goal.solved && (frame.goal.end || this.isAsking));
     const next = this.all[this.all.indexOf(puzzle) + 1];
     const onward = { words: next ? "Next puzzle" : "All puzzles", href: next ? this.progress.linkTo(next) : LIST };
     this.goal.show({ puzzle, verdict: frame.goal, isSolution, isOwn, isAsking, isAnswered: !!answer,
-      hint: this.hint, onward });
+      hint: this.hint, onward, own });
     this.nodes.show(game, this.chosen);
     this.nodes.logs.hidden = Boolean(this.card.shows);
     this.card.show({ frames, at, whole: frame, chosen: this.chosen, isLocked: !game.allows("drop") });

@@ -27,13 +27,14 @@ export class Students {
   }
 
   /**
-   * @param {import("./types.js").Merged} now
+   * @param {{student: string, others?: string[]}} now
    * @param {string} typed
+   * @param {boolean} [offersTyped] whether the student can switch to the typed name
    */
-  show({ student, others = [] }, typed) {
+  show({ student, others = [] }, typed, offersTyped = Boolean(student)) {
     if (this.offer && !this.offer.file && this.offer.student !== typed) this.offer = undefined;
     const { offer } = this;
-    const newcomers = [offer?.student, student && typed].filter((name) => name && name !== student);
+    const newcomers = [offer?.student, offersTyped && typed].filter((name) => name && name !== student);
     const names = [...new Set([...newcomers, ...others])];
     const shown = JSON.stringify([student, names, offer]);
     if (shown === this.shown) return; // a button that is drawn again under the mouse loses its click
