@@ -23,7 +23,7 @@ import (
 
 // maxSize is the largest size of the file in bytes. The file must open quickly, and must be small
 // enough for an e-mail.
-const maxSize = 13_000_000
+const maxSize = 13_500_000
 
 func main() {
 	out := flag.String("out", "dist/parley.html", "write the page to this file")
