@@ -100,7 +100,6 @@ func requestEnd(p *os.Process) error {
 		return err
 	}
 	_ = p.Signal(endDespiteNohup) // the process may have ended
-	_ = p.Signal(syscall.SIGCONT) // a paused process cannot end by itself
 	return nil
 }
 

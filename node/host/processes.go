@@ -252,6 +252,9 @@ func (p *Processes) Stop() error {
 			_ = one.Stdin.Close()
 		}
 		_ = requestEnd(one.Process.Process) // it may have ended already
+		if one.config.Paused() {            // it cannot end by itself
+			_ = resume(one.Process.Process.Pid)
+		}
 	}
 	select {
 	case <-p.Ended():

@@ -82,6 +82,7 @@ func stopHolder(ctx context.Context, name, path string, notices io.Writer) (foun
 	if err := requestEnd(process); err != nil && !errors.Is(err, os.ErrProcessDone) {
 		return true, err
 	}
+	_ = resume(pid) // a paused process cannot end by itself
 	free := make(chan error, 1)
 	go func() { free <- awaitLock(path) }()
 	for i, limit := range []time.Duration{StopTime, killTime} {

@@ -281,7 +281,8 @@ func wrongChange(t *testing.T, before, after string, g object, step int) string 
 	// The editor writes out what a short file implies if a change needs that. The other steps then keep only their meaning.
 	hasNewPlan := g["verb"] == "propose" && len(b.Plans) == len(a.Plans)+1
 	gains := func(key string) bool { return !strings.Contains(before, key) && strings.Contains(after, key) }
-	isRewritten := gains("\nplans:") || gains("\nformat:") || strings.Count(after, "repeat:") < strings.Count(before, "repeat:")
+	pinsTime := strings.Count(after, "{at: ")-len(b.Script) > strings.Count(before, "{at: ")-len(a.Script) // of a step that had none
+	isRewritten := pinsTime || gains("\nplans:") || gains("\nformat:") || strings.Count(after, "repeat:") < strings.Count(before, "repeat:")
 	// others returns the lines of the steps but one. With a fault, one repair can change or go.
 	others := func(s *model.Scenario, text string, own int) (lines, repairs []string) {
 		all := strings.Split(text, "\n")

@@ -131,7 +131,7 @@ func TestRecoveriesAfterAdmissionAndRotation(t *testing.T) {
 			admitOslo(m.Cluster, []string{"kyiv", "london", "moscow"})
 			m.Do(0, "backup", "-o", m.backup)
 			for _, id := range []string{"kyiv", "kyiv", "oslo"} {
-				harness.WantText(t, m.Do(0, "rotate", "key", "--as", id).Stderr, "parley backup -o FILE --data ")
+				harness.WantText(t, m.Do(0, "rotate", "key", "--as", id).Stderr, "update your backup copy of ")
 			}
 			awaitVoters(m.Cluster)
 			for _, id := range fourCapitals {

@@ -29,7 +29,7 @@ plans: {truce: {}, pause: {}}
 	file := filepath.Join(t.TempDir(), "talks.yaml")
 	mustSucceed(t, os.WriteFile(file, []byte(scenario), 0o600))
 	m := upWith(t, file)
-	m.Want(0, "status", "Rules version: 3", "the latest is 6")
+	m.Want(0, "status", "Rules version: 3", "the latest is 8")
 	m.Want(0, "propose truce --as oslo,bern")
 	m.Want(1, "call truce --as oslo", "rome can still veto truce")
 	m.Want(1, "expel rome --as all", "would pass the vote on truce")
