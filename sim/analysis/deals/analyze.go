@@ -29,7 +29,7 @@ func (o Options) progress(part float64) {
 // say why a scenario cannot be analysed. There can also be other errors. If ctx ends, Analyze
 // returns the error of ctx.
 func Analyze(ctx context.Context, s *model.Scenario, o Options) (*Result, error) {
-	m, err := newModel(s, o)
+	m, err := newModel(ctx, s, o)
 	if err != nil {
 		return nil, err
 	}

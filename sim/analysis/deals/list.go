@@ -70,7 +70,7 @@ func (m *space) dealsWith(index, limit int) []Deal {
 // are more, Sample returns, for example, only every third deal. Of values that all capitals and all
 // these links treat alike, it uses only the first.
 func Sample(ctx context.Context, s *model.Scenario, limit int) ([]Deal, error) {
-	m, err := newModel(s, Options{})
+	m, err := newModel(ctx, s, Options{})
 	if err != nil {
 		return nil, err
 	}

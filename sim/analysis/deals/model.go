@@ -2,6 +2,7 @@ package deals
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"math"
@@ -90,7 +91,7 @@ var ErrNoTerms = errors.New("no score sheet lists a term, so there are no deals 
 var ErrTooMany = errors.New("too many deals to compare")
 
 // newModel reads what a scenario says about deals. It returns an error if they cannot be compared.
-func newModel(s *model.Scenario, o Options) (*space, error) {
+func newModel(ctx context.Context, s *model.Scenario, o Options) (*space, error) {
 	plan, proc, err := choosePlan(s, o)
 	if err != nil {
 		return nil, err
@@ -151,7 +152,9 @@ func newModel(s *model.Scenario, o Options) (*space, error) {
 		}
 	}
 	if proc != nil {
-		m.setVotes()
+		if err := m.setVotes(ctx); err != nil {
+			return nil, err
+		}
 	}
 	return m, m.classifyAll()
 }

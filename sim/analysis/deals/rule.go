@@ -1,9 +1,12 @@
 package deals
 
 import (
+	"context"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/mediation/briefing"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
 	"github.com/parley-sim/parley/sim/policy"
 )
@@ -12,10 +15,29 @@ import (
 func (m *space) lastStage() *terms.Stage { return &m.procedure.Stages[len(m.procedure.Stages)-1] }
 
 // setVotes prepares the votes. A capital with a score sheet goes by it, also without a policy.
-func (m *space) setVotes() {
+func (m *space) setVotes(ctx context.Context) error {
+	calls, err := m.calls(ctx)
+	if err != nil {
+		return err
+	}
 	parties := m.scenario.Parties
-	m.vote = feasible.NewVote(m.scenario, m.plan, m.procedure).With(func(i int) bool { return parties[i].Policy == nil && m.isJudged(parties[i].Capital) })
+	goesBySheet := func(i int) bool { return parties[i].Policy == nil && m.isJudged(parties[i].Capital) }
+	m.vote = feasible.NewVote(m.scenario, m.plan, m.procedure, calls).With(goesBySheet)
 	m.hopeful = m.vote.With(func(i int) bool { return !m.isJudged(parties[i].Capital) })
+	return nil
+}
+
+// calls returns the calls of the plan's vote. It plays the scenario only if the script has one.
+func (m *space) calls(ctx context.Context) ([]feasible.Call, error) {
+	isCall := func(step model.Step) bool { return step.Move != nil && step.Move.Verb == terms.VerbCall }
+	if !slices.ContainsFunc(m.scenario.Script, isCall) {
+		return nil, nil
+	}
+	talks, err := briefing.Play(ctx, m.scenario)
+	if err != nil {
+		return nil, err
+	}
+	return talks.Calls(m.plan), nil
 }
 
 // isJudged reports whether the file says what a capital with a vote accepts.

@@ -192,8 +192,11 @@ func (t *Talks) tabled(plan string) *paper {
 func (t *Talks) draft(p *paper) feasible.Draft {
 	objected := slices.ContainsFunc(t.s.Parties, func(x model.Party) bool { return t.said.Against(x.Capital, p.text) != nil })
 	return feasible.Draft{Plan: p.plan.ID, Procedure: p.plan.Draft.Procedure, Text: p.text, Working: p.isTried(), Signed: t.isSigned(p),
-		Unwritten: p.unwritten, Adopted: p.agreement() != nil && (!objected || t.isSigned(p))}
+		Calls: t.Calls(p.plan.ID), Unwritten: p.unwritten, Adopted: p.agreement() != nil && (!objected || t.isSigned(p))}
 }
+
+// Calls returns when the vote on a plan was called in the run.
+func (t *Talks) Calls(plan string) []feasible.Call { return t.book.Calls[plan] }
 
 // search returns the finder for all papers.
 func (t *Talks) search() *feasible.Finder {

@@ -5,59 +5,36 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/scenarios/model"
 )
 
-// earlyCalls reports for each stage whether the script calls its vote before the deadline, so that silence cannot count.
-func (v *Vote) earlyCalls(plan string) []bool {
+// Call is a call of a vote, with the times that it had in a run. Both count from the start.
+type Call struct {
+	Capital string
+	Opened  terms.Duration // when the text that it meets was tabled
+	At      terms.Duration
+}
+
+// earlyCalls reports for each stage whether its vote is called before the deadline, so that silence cannot count.
+func (v *Vote) earlyCalls(calls []Call) []bool {
 	isCalled := make([]bool, len(v.procedure.Stages))
 	calledAt := make([]terms.Duration, len(isCalled))
-	mayCall := func(id string) bool { return len(v.procedure.Callers) == 0 || slices.Contains(v.procedure.Callers, id) }
-	for i := range v.s.Script {
-		step := &v.s.Script[i]
-		if m := step.Move; m == nil || m.Verb != terms.VerbCall || m.Plan != plan || !slices.ContainsFunc(step.By, mayCall) {
-			continue
-		}
-		opened, at, isKnown := v.timesOfCall(step)
-		for n := 0; isKnown && n < len(isCalled); n++ {
+	for _, call := range calls {
+		opened, at := call.Opened, call.At
+		canClose := len(v.procedure.Callers) == 0 || slices.Contains(v.procedure.Callers, call.Capital)
+		for n := 0; canClose && n < len(isCalled); n++ {
 			stage := &v.procedure.Stages[n]
 			switch waits, deadline := v.waitsForClose(stage), v.deadline(stage, opened); {
 			case waits && isCalled[n]:
 				opened = calledAt[n]
 			case at <= deadline:
 				isCalled[n], calledAt[n] = true, at
-				isKnown = !waits // a call closes only one stage
+				canClose = !waits // a call closes only one stage
 			case waits:
 				opened = deadline
 			}
 		}
 	}
 	return isCalled
-}
-
-// timesOfCall returns when the text that a call meets was tabled, and when the call comes, if the script tells.
-func (v *Vote) timesOfCall(call *model.Step) (opened, at terms.Duration, isKnown bool) {
-	plan, c := call.Move.Plan, call.When
-	followsOpening := c != nil && call.Trigger == nil && c.Plan == plan && c.Is == string(terms.Open) && !c.Not
-	if c != nil && !followsOpening {
-		return 0, 0, false
-	}
-	if call.At != nil {
-		at = call.At.Max
-	}
-	for _, step := range v.s.Script {
-		m := step.Move
-		if m == nil || m.Plan != plan || step.At == nil {
-			continue
-		}
-		if m.Verb == terms.VerbPropose && followsOpening {
-			at = max(at, step.At.Min)
-		}
-		if tables := m.Verb == terms.VerbPropose || m.Verb == terms.VerbAmend; tables && step.At.Min <= at {
-			opened, isKnown = max(opened, step.At.Min), true
-		}
-	}
-	return opened, at + call.After.Max, isKnown
 }
 
 // waitsForClose reports whether a stage stays open for a member that never answers.

@@ -11,6 +11,7 @@ import (
 type Draft struct {
 	Plan, Procedure string
 	Text            []terms.Setting
+	Calls           []Call
 
 	By      string // who tabled it as its own paper; can be ""
 	Signed  bool   // the said moves alone adopt it
@@ -45,7 +46,7 @@ func NewFinder(s *model.Scenario, said *Said, drafts ...Draft) *Finder {
 // objected to another answers by its objections.
 func (f *Finder) vote(d Draft) *Vote {
 	s := f.sorted
-	v := NewVote(s, d.Plan, s.Charter.Procedure(d.Procedure))
+	v := NewVote(s, d.Plan, s.Charter.Procedure(d.Procedure), d.Calls)
 	return v.With(func(party int) bool {
 		return v.scripted[party] && v.usual[party] == terms.Consent && f.known.s.Parties[party].Policy != nil
 	})

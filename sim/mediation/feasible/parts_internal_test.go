@@ -63,7 +63,7 @@ func TestAVoteEnds(t *testing.T) {
 	} {
 		c.north = "policy: consent"
 		s := c.file(t)
-		want(t, name, NewVote(s, "a", &s.Charter.Procedures[0]).Passes(nil, stances(s)), fmt.Sprint(c.passes))
+		want(t, name, NewVote(s, "a", &s.Charter.Procedures[0], nil).Passes(nil, stances(s)), fmt.Sprint(c.passes))
 	}
 }
 

@@ -28,8 +28,8 @@ type Vote struct {
 	byReserved map[string][]ballot
 }
 
-// NewVote returns the vote on a plan, which can be "", by a procedure.
-func NewVote(s *model.Scenario, plan string, procedure *terms.Procedure) *Vote {
+// NewVote returns the vote on a plan, which can be "", by a procedure. The calls are those of that plan in a run.
+func NewVote(s *model.Scenario, plan string, procedure *terms.Procedure, calls []Call) *Vote {
 	v := &Vote{s: s, procedure: procedure, author: nobody, byReserved: map[string][]ballot{}}
 	said, author := map[string]terms.Position{}, ""
 	for _, step := range s.Script {
@@ -64,7 +64,7 @@ func NewVote(s *model.Scenario, plan string, procedure *terms.Procedure) *Vote {
 	for _, stage := range procedure.Stages {
 		v.objecting = v.objecting || hasQuorum(stage.Rule) || stage.Decides.WaitsForAll() && !hasDeadline(&stage)
 	}
-	v.calledEarly = v.earlyCalls(plan)
+	v.calledEarly = v.earlyCalls(calls)
 	return v
 }
 

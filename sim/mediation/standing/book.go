@@ -28,6 +28,8 @@ type Book struct {
 	Said  feasible.Said // what the said moves have put on the table, accepted and refused
 	Moves []Move        // the said moves, also those that the rules refused
 
+	Calls map[string][]feasible.Call // by plan; also those that the rules refused, since they could close the vote on another text
+
 	// Unsaid has, by plan, whether a run without the policies ends otherwise. While it is nil, the
 	// book goes by whose answers decided the vote.
 	Unsaid map[string]bool
@@ -77,7 +79,7 @@ func New(s *model.Scenario) *Book {
 	own := *s
 	valid := func(*terms.Submission, []byte) bool { return true } // signatures are not checked again
 	return &Book{Scenario: &own, File: s, State: terms.New(terms.Options{Verify: valid}), Words: wording.WordsIn(&own),
-		votes: map[string]*vote{}, papers: map[string]*Paper{}}
+		Calls: map[string][]feasible.Call{}, votes: map[string]*vote{}, papers: map[string]*Paper{}}
 }
 
 // After returns the book at the end of a run.
@@ -151,6 +153,10 @@ func (b *Book) Take(e *terms.Entry) []terms.Event {
 	if !e.Result.Refused && (m.Verb == terms.VerbPropose || m.Verb == terms.VerbAmend) {
 		b.begin(m)
 	}
+	if v := b.votes[m.Plan]; v != nil && m.Verb == terms.VerbCall {
+		start := b.Scenario.Start
+		b.Calls[m.Plan] = append(b.Calls[m.Plan], feasible.Call{Capital: m.Capital, Opened: v.opened.Sub(start), At: m.Time.Sub(start)})
+	}
 	if !m.Verb.HasNoCapital() && m.Verb != terms.VerbClock && !b.IsComputed(m) {
 		b.hear(e)
 	}
@@ -200,7 +206,7 @@ func (b *Book) keepPaper(m *terms.Move) {
 
 // begin starts the vote on the version that a move has made.
 func (b *Book) begin(m *terms.Move) {
-	v := &vote{version: b.State.Version(m.Plan), said: map[string]Move{}, assessed: map[string]policy.Assessment{}}
+	v := &vote{version: b.State.Version(m.Plan), opened: m.Time, said: map[string]Move{}, assessed: map[string]policy.Assessment{}}
 	if m.Verb == terms.VerbPropose && !m.NoConsent && !b.IsComputed(m) {
 		v.author = m.Capital
 	}

@@ -10,6 +10,7 @@ import (
 // vote is what the account does not have of one version of a plan.
 type vote struct {
 	version int
+	opened  terms.Instant
 	author  string // who made this version by a said move
 	holder  string // in a working text: the party whose position the author of the file assumes it to be
 	adopted bool

@@ -1,4 +1,4 @@
-package feasible
+package feasible_test
 
 import (
 	"testing"
@@ -6,6 +6,8 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/mediation/feasible"
+	"github.com/parley-sim/parley/sim/mediation/standing"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
@@ -20,10 +22,11 @@ func TestSilenceCountsOnlyIfNoCallComesFirst(t *testing.T) {
 		for _, when := range []string{
 			"at: day 3", "at: day 6", "at: day 7", "at: day 12",
 			"when: {plan: truce, is: open}, after: 1d", "when: {plan: truce, is: open}, after: 20d",
+			"when: {recorded: consent, by: c}, after: 1d", "when: {recorded: consent, by: c}, after: 20d", "when: {recorded: veto}",
 			"at: day 4, amend: truce, set: {zone: narrow}, by: a}, {at: day 8",
 		} {
 			file := `format: 2
-capitals: {a: {policy: consent}, b: {policy: {otherwise: silence}}}
+capitals: {a: {policy: consent}, b: {policy: {otherwise: silence}}, c: {policy: consent}}
 plans: {truce: {terms: {zone: wide}}}
 procedure: {` + procedure + `}
 script: [{at: day 1, propose: truce, by: a}, {` + when + `, call: truce, by: a}]`
@@ -31,12 +34,14 @@ script: [{at: day 1, propose: truce, by: a}, {` + when + `, call: truce, by: a}]
 			if err != nil {
 				t.Fatalf("%v\n%s", err, file)
 			}
-			program, err := sim.Compile(s)
+			r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})
 			if err != nil {
 				t.Fatal(err)
 			}
-			outcome := program.Play(1).Plans[0].Outcome
-			passes := NewVote(s, "truce", &s.Charter.Procedures[0]).Passes(nil, func(int) policy.Stance { return policy.Accepts })
+			book := standing.After(s, r)
+			outcome := book.State.Plans()[0].Outcome
+			vote := feasible.NewVote(s, "truce", &s.Charter.Procedures[0], book.Calls["truce"])
+			passes := vote.Passes(nil, func(int) policy.Stance { return policy.Accepts })
 			if passes != (outcome == terms.Adopted) {
 				t.Errorf("%s; %s: passes: %t, but the run ends as %s", procedure, when, passes, outcome)
 			}
