@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/simtest/depth"
@@ -174,4 +175,39 @@ func (v view) check(s *model.Scenario) string {
 		return "it is not a range"
 	}
 	return ""
+}
+
+// TestARowOfYesAndNoMeansTheSameBesideAnyRows compares a party's stance on such a row alone and among random others.
+func TestARowOfYesAndNoMeansTheSameBesideAnyRows(t *testing.T) {
+	t.Parallel()
+	stances := func(src string) (all []policy.Stance) {
+		sheet, err := sheetOf(src)
+		if err != nil {
+			t.Fatalf("%v\n%s", err, src)
+		}
+		text, _ := sheet.Scenario("positions")
+		s, err := scenarios.Parse("-", []byte(text))
+		if err != nil {
+			t.Fatalf("%v\n%s", err, text)
+		}
+		for _, p := range s.Parties {
+			for _, answer := range []bool{true, false} {
+				text := []terms.Setting{{Term: "elections", Value: terms.Flag(answer)}}
+				all = append(all, policy.Assess(s, p.Capital, text).Stance())
+			}
+		}
+		return all
+	}
+	for seed := range depth.Cases(uint64(300)) {
+		r := rand.New(rand.NewPCG(seed, 67))
+		answer := func() string { return pick(r, "yes", "no", "Yes (red line)", "No", "no (red line)") }
+		alone := "Issue,North,South\nElections," + answer() + "," + pick(r, answer(), answer(), "abstains", "") + "\n"
+		among := alone
+		for i := range 1 + r.IntN(4) {
+			among += fmt.Sprintf("Topic %c,%s\n", 'p'+i, pick(r, "A joint centre,The UN", "10 km,20 km", "for,against", "yes,Later", "1,2"))
+		}
+		if got, want := stances(among), stances(alone); !slices.Equal(got, want) {
+			t.Fatalf("seed %d: the stances are %v, but %v without the other rows:\n%s", seed, got, want, among)
+		}
+	}
 }

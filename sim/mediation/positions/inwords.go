@@ -85,8 +85,8 @@ func (r *reader) readInWords(open []*Column) {
 	}
 }
 
-// isMarkRow reports whether the parties' keys in a row are marks. Yes and no can also be values, which the other
-// rows decide. The next round may lack those, so it reads them as the scenario has them. old can be nil.
+// isMarkRow reports whether the parties' keys in a row are marks. If the scenario has yes and no as values,
+// they stay values. old can be nil.
 func (x *wordReader) isMarkRow(old *Article, keys []string, allAreMarks bool) bool {
 	if old != nil && old.Kind != terms.KindFlag {
 		return false

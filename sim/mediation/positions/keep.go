@@ -42,7 +42,7 @@ func (b *binder) keepCells() {
 			}
 		}
 	}
-	hasLimits := slices.ContainsFunc(b.Unread, func(u Unread) bool { return !u.isAside }) || slices.ContainsFunc(b.Parties, func(p *Party) bool { return p.count(Cell.IsLimit) > 0 })
+	hasLimits := slices.ContainsFunc(b.Unread, func(u Unread) bool { return !u.isAside }) || slices.ContainsFunc(b.Parties, (*Party).statesALimit)
 	hasTrades := slices.ContainsFunc(b.Parties, func(p *Party) bool { return p.count(func(c Cell) bool { return c.trades != nil }) > 0 })
 	for _, p := range b.Parties {
 		if old := b.old.Party(p.ID); old != nil {
@@ -50,6 +50,16 @@ func (b *binder) keepCells() {
 			k.keepParty()
 		}
 	}
+}
+
+// statesALimit reports whether a party has a limit other than a plain no, which any sheet can show.
+func (p *Party) statesALimit() bool {
+	for a, cells := range p.Cells {
+		if needOf(cells) != 0 || !a.isMarked && slices.ContainsFunc(cells, Cell.IsLimit) {
+			return true
+		}
+	}
+	return false
 }
 
 // cutAtTrades lets a stretch of a range begin wherever a trade of the scenario begins or ends, so

@@ -82,7 +82,7 @@ type marking struct {
 	ticks, plus, otherFor bool // it has ✓, +, and any mark for something but x
 	pluses                bool // it has +, ++ or the like, so a minus may be a position
 	scale                 bool // it has numbers such as 2 or 0.5, so 1, 0 and -1 are no marks
-	likely                bool // yes, no and 1 are marks, also in a row without a plain one
+	likely                bool // 1 is a mark, and so are yes and no beside a few other words
 	mostly                bool // it has hardly any words
 	side                  func(word string) side
 	seen                  [3][]string
@@ -183,6 +183,8 @@ func (m *marking) count(row []string) (t tally) {
 func (m *marking) isRow(row []string, allAreMarks bool) bool {
 	t := m.count(row)
 	switch {
+	case t[noSide] == 0 && slices.ContainsFunc(row, isYesOrNo): // whatever the other rows hold
+		return true
 	case !m.likely:
 		return false
 	case t[likelySide]+t[plainSide] == 0:
@@ -190,6 +192,9 @@ func (m *marking) isRow(row []string, allAreMarks bool) bool {
 	}
 	return t.marks() > t[noSide] || t.marks() == t[noSide] && m.mostly
 }
+
+// isYesOrNo reports whether a key is a word for yes or no. Unlike a number or a sign, it needs no other row to explain it.
+func isYesOrNo(word string) bool { return sideOf(word).kind == likelySide }
 
 // use remembers a mark for the note.
 func (m *marking) use(s side, written string) {
