@@ -3,6 +3,7 @@
 package commands
 
 import (
+	"io"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -21,6 +22,7 @@ type treatment int
 const (
 	refuses      treatment = iota
 	copiesAll              // people edit this kind of output
+	copiesEdited           // a checksum shows that nobody has
 	copiesOthers           // it recognises its own earlier output
 )
 
@@ -35,19 +37,19 @@ type output struct {
 }
 
 var outputs = []output{
-	{"run --html", "a.yaml", "run.html", "./a.yaml", "absent.yaml", copiesOthers},
+	{"run --html", "a.yaml", "run.html", "./a.yaml", "absent.yaml", copiesEdited},
 	{"run --trace", "a.json", "trace.txt", "a.json", "--on direct", copiesOthers},
-	{"run --junit", "a.json --direct", "run.xml", "a.json", "absent.yaml", copiesOthers},
+	{"run --junit", "a.json --direct", "run.xml", "a.json", "absent.yaml", copiesEdited},
 	{"run --keep", "bot.yaml --direct --allow-programs", "kept.yaml", "bot.yaml", "a.yaml", copiesAll},
 	{"why --keep", "fails.yaml --max-changes 1", "small.yaml", "fails.yaml", "--plan absent", copiesAll},
-	{"view --html", "a.json --no-open", "view.html", "a.json", "--for nobody", copiesOthers},
-	{"analyze --html", "a.json", "analyze.html", "a.json", "--plan absent", copiesOthers},
-	{"sweep --html", "merge runs.jsonl", "sweep.html", "runs.jsonl", "--out talks.csv", copiesOthers},
+	{"view --html", "a.json --no-open", "view.html", "a.json", "--for nobody", copiesEdited},
+	{"analyze --html", "a.json", "analyze.html", "a.json", "--plan absent", copiesEdited},
+	{"sweep --html", "merge runs.jsonl", "sweep.html", "runs.jsonl", "--out talks.csv", copiesEdited},
 	{"export --output", "a.yaml", "briefing.md", "link.md", "--for nobody", copiesAll},
 	{"schema --out", "", "schema.json", "a.yaml", "surplus", copiesOthers},
 	{"backup --output", "--data cl", "talks.backup", "cl/scenario.yaml", "--at nobody", copiesOthers},
 	{"lesson --csv", "report ida.json", "marks.csv", "ida.json", "--exercise P99", copiesAll},
-	{"lesson --junit", "report ida.json", "marks.xml", "ida.json", "--exercise P99", copiesOthers},
+	{"lesson --junit", "report ida.json", "marks.xml", "ida.json", "--exercise P99", copiesEdited},
 
 	{"sweep --out", "merge runs.jsonl", "all.jsonl", "runs.jsonl", "--runs 2", refuses},
 	{"import --output", "talks.csv", "talks.yaml", "talks.csv", "--bargain", refuses},
@@ -137,13 +139,19 @@ func TestNoOutputFlagLosesAFile(t *testing.T) {
 			if first == edited || first == "" {
 				t.Fatalf("the output was not written: %q", first)
 			}
+			if o.does == copiesEdited {
+				other := strings.Replace(first, "<", "<!-- another run --><", 1)
+				e := &console.Env{Stderr: io.Discard}
+				check(t, e.Reserve(o.target, console.Page))
+				check(t, e.WriteBytes(o.target, []byte(other)))
+			}
 			parley(t, 0, to(o.target))
 			if copyOf(t, first) != "" {
 				t.Error("an unchanged rerun has copied the earlier output")
 			}
 			write(t, o.target, first+"\n")
 			parley(t, 0, to(o.target))
-			if copied := copyOf(t, first+"\n") != ""; copied != (o.does == copiesAll) {
+			if copied := copyOf(t, first+"\n") != ""; copied != (o.does != copiesOthers) {
 				t.Errorf("the rerun has copied the edited output: %v, want the opposite", copied)
 			}
 		})

@@ -22,10 +22,9 @@ const (
 	Backup
 )
 
-// beginnings has a pattern for each kind that nobody edits. The patterns are narrow: they must match neither
-// a briefing, nor a user's own page or schema, nor a text that quotes one of these files.
+// beginnings has a pattern for each kind that can be told by its start. The patterns are narrow: they must match
+// neither a briefing, nor a user's own schema, nor a text that quotes one of these files.
 var beginnings = map[Kind]string{
-	Page:   `(?s)^<!doctype html>.*; script-src &#39;sha256-|^<!DOCTYPE html>.*--back: #\w+; --ink: #\w+; --soft:`,
 	Trace:  `^\{"parley":"trace"`,
 	JUnit:  `^(<\?xml[^>]*>)?\s*<testsuites`,
 	Schema: `^\{[^{]*"\$id": "https://github\.com/parley-sim/parley/scenarios/schema\.json"`,
@@ -101,7 +100,7 @@ func checkOutput(name string, kind Kind, inputs []string) error {
 		return nil
 	case slices.ContainsFunc(inputs, func(input string) bool { return SameFile(name, input) }):
 		return Usagef("the output would overwrite the input file %s; choose another output file", name)
-	case kind != Scenario && looksLikeInput(name, inputs) && !IsEarlierOutput(name, kind):
+	case kind != Scenario && looksLikeInput(name, inputs) && needsCopy(name, kind):
 		return Usagef("the output would overwrite %s, which appears to be an input file; choose another output file", name)
 	}
 	return nil
@@ -128,7 +127,12 @@ func hasContent(name string) bool {
 }
 
 // needsCopy reports whether a person may have written a file.
-func needsCopy(name string, kind Kind) bool { return hasContent(name) && !IsEarlierOutput(name, kind) }
+func needsCopy(name string, kind Kind) bool {
+	if kind.hasChecksum() {
+		return hasContent(name) && !isUnedited(name)
+	}
+	return hasContent(name) && !IsEarlierOutput(name, kind)
+}
 
 // IsEarlierOutput reports whether the first kilobyte of a file shows that it is generated output of this kind.
 func IsEarlierOutput(name string, kind Kind) bool {

@@ -63,7 +63,7 @@ func TestLookalikesAreCopied(t *testing.T) {
 	lookalikes := map[Kind]string{
 		Page:   `<!doctype html><meta content="default-src 'none'">`,
 		Schema: `{"$schema": "parley.json", "capitals": ["north", "south"]}`,
-		JUnit:  "A report begins with <testsuites>.",
+		JUnit:  `<testsuites name="another tool"></testsuites>`,
 		Trace:  `{"format":"parley-backup"}`,
 	}
 	for kind, text := range lookalikes {
@@ -129,10 +129,11 @@ func TestUnchangedOutputSurvivesAFullDisk(t *testing.T) {
 	for seed := range uint64(20) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		content := strings.Repeat("a briefing\n", 200_000+r.IntN(1000))
-		must(t, os.WriteFile("out", []byte(content), 0o644))
-		must(t, os.Chtimes("out", longAgo, longAgo))
 		e := &Env{Stderr: io.Discard}
 		must(t, e.Reserve("out", Kind(r.IntN(int(Backup)))))
+		written := e.withChecksum("out", []byte(content))
+		must(t, os.WriteFile("out", written, 0o644))
+		must(t, os.Chtimes("out", longAgo, longAgo))
 
 		// The limit leaves room for the log that go test keeps of the files that a test opens.
 		must(t, syscall.Setrlimit(syscall.RLIMIT_FSIZE, &syscall.Rlimit{Cur: 1 << 20, Max: usual.Max}))
@@ -141,7 +142,7 @@ func TestUnchangedOutputSurvivesAFullDisk(t *testing.T) {
 
 		left, err := os.ReadFile("out")
 		must(t, err)
-		if writeErr != nil || string(left) != content {
+		if writeErr != nil || string(left) != string(written) {
 			t.Fatalf("seed %d: %d of %d bytes are left (error: %v)", seed, len(left), len(content), writeErr)
 		}
 		info, err := os.Stat("out")

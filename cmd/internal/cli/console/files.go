@@ -29,6 +29,7 @@ func (e *Env) WriteFile(name string, write func(io.Writer) error) error {
 // WriteBytes writes a file that [Env.Reserve] has accepted. It writes in place, since renaming would break hard
 // links, bind mounts and open descriptors. If the name is empty, it does nothing.
 func (e *Env) WriteBytes(name string, content []byte) error {
+	content = e.withChecksum(name, content)
 	var err error
 	switch stream := e.OwnStream(name); {
 	case name == "":

@@ -14,6 +14,9 @@ func ReplaceOldJUnit(e *console.Env, args []string, why error) error {
 	if !console.IsEarlierOutput(name, console.JUnit) {
 		return nil
 	}
+	if err := e.Reserve(name, console.JUnit); err != nil {
+		return err
+	}
 	return junitOfError(e, name, why)
 }
 
