@@ -154,7 +154,9 @@ func (d *RestoreResult) prepare(all []*Config, o RestoreOptions) ([]node.RaftSer
 	for _, c := range configs {
 		if c.Conference != b.Info.Conference {
 			return nil, fmt.Errorf("%s has the record of the cluster %q, but %s belongs to the cluster %q. "+
-				"Specify another source, or another directory with --data", d.From, b.Info.Conference, c.Capital, c.Conference)
+				"Specify another source, or another directory with --data. "+
+				`To create directories for this record with parley init, its scenario file needs the line "scenario: %[2]s"`,
+				d.From, b.Info.Conference, c.Capital, c.Conference)
 		}
 	}
 	if err := checkAdmitted(b.State.Charter(), configs); err != nil {

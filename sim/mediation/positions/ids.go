@@ -20,7 +20,7 @@ type IDs map[string]bool
 func (taken IDs) New(title, fallback string) string {
 	const longest = 40 // bytes
 	id := ""
-	for _, word := range strings.FieldsFunc(strings.ToLower(title), func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.Nd) }) {
+	for _, word := range wordsForID(title) {
 		if id != "" && len(id)+len(word) >= longest {
 			break
 		}
@@ -36,6 +36,22 @@ func (taken IDs) New(title, fallback string) string {
 	}
 	taken[id] = true
 	return id
+}
+
+func wordsForID(title string) []string {
+	return strings.FieldsFunc(strings.ToLower(title), func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.Nd) })
+}
+
+// Continues reports whether an id has the words of its title and then others, as it does once the end of the
+// title has been deleted. A number that tells it from another of the taken ids does not count.
+func (taken IDs) Continues(id, title string) bool {
+	if stem := strings.TrimRight(id, "0123456789"); strings.HasSuffix(stem, "-") && taken[strings.TrimSuffix(stem, "-")] {
+		id = stem
+	}
+	inID, inTitle := wordsForID(id), wordsForID(title)
+	kept := wordsForID(withoutRemark(title))
+	isInTitle := len(inID) <= len(inTitle) && slices.Equal(inID, inTitle[:len(inID)])
+	return !isInTitle && len(kept) > 0 && len(inID) > len(kept) && slices.Equal(inID[:len(kept)], kept)
 }
 
 // withoutRemark returns the part of a title that an id may have: nothing from a bracket on, and no words that a

@@ -83,6 +83,19 @@ func conferenceOfNames(names []string) string {
 	return cmp.Or(strings.Join(words, "-"), "talks")
 }
 
+// WithNeutralID returns a scenario whose id is made of its capitals' ids, unless its file sets one. The name of
+// a file is its author's own note, which other capitals should not get.
+func WithNeutralID(s *inputs.Source) *inputs.Source {
+	if _, hasID := scenarios.Locate("", s.Text).At("scenario"); hasID {
+		return s
+	}
+	neutral := *s
+	neutral.Scenario = new(*s.Scenario)
+	neutral.ID = conferenceOfNames(console.CapitalIDs(&s.Charter))
+	neutral.Charter.Conference = neutral.ID
+	return &neutral
+}
+
 // Found writes the folder of a new conference, and returns the ids of the plans that all capitals can read.
 func Found(s *inputs.Source, folder string, places map[string]host.Location, chaos bool) (*host.Conference, []string, error) {
 	if err := CheckSource(s); err != nil {
@@ -154,12 +167,16 @@ func UnderCharter(conference *host.Conference, given *inputs.Source) (*model.Sce
 	return now, conference.CheckCharter(&charter)
 }
 
-// ReadingFor returns a file without a "format" line as format 1, if a cluster was created from that reading.
+// ReadingFor returns a file as it was read when a cluster was created from it: as format 1 although it has no
+// "format" line, or with the id that parley init gives it.
 func ReadingFor(conference *host.Conference, given *inputs.Source) *inputs.Source {
 	if given.Earlier != nil {
 		if _, err := UnderCharter(conference, given.Earlier); err == nil {
 			return given.Earlier
 		}
+	}
+	if neutral := WithNeutralID(given); neutral.ID == conference.Charter.Conference {
+		return neutral
 	}
 	return given
 }

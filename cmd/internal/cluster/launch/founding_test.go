@@ -9,6 +9,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/scenarios"
 )
 
 func sourceOf(t *testing.T, names, veto, callers string) *inputs.Source {
@@ -51,5 +52,27 @@ func TestAClusterResumesOnlyWithItsOwnCallers(t *testing.T) {
 	}
 	if err := resume("oslo"); err == nil || !strings.Contains(err.Error(), "only rome and bern can close") {
 		t.Errorf("other callers: %v", err)
+	}
+}
+
+func TestAFileFitsAClusterUnderItsOwnIDAndUnderTheNeutralOne(t *testing.T) {
+	text := []byte("format: 2\ncapitals: [north, south, isle]\nplans: {truce: {terms: {zone: wide}}}\n")
+	s, err := scenarios.Parse("my-notes.yaml", text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	file := &inputs.Source{Scenario: s, Text: text}
+	places, err := host.Loopback([]string{"north", "south", "isle"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for id, source := range map[string]*inputs.Source{"my-notes": file, "north-south-isle": WithNeutralID(file)} {
+		made, _, err := Found(source, filepath.Join(t.TempDir(), "cluster"), places, false)
+		if err != nil || made.Charter.Conference != id {
+			t.Fatalf("got %+v and the error %v, want the cluster %s", made, err, id)
+		}
+		if _, err := UnderCharter(made, ReadingFor(made, file)); err != nil {
+			t.Errorf("%s: %v", id, err)
+		}
 	}
 }

@@ -70,8 +70,9 @@ shared plans.
 
 If the file allows a value that no shared plan has, including a range of
 numbers, or a shared plan has a withheld term or refers to a private draft,
-the command names them and creates nothing. Add --share-unlisted to let all
-capitals read them. Built-in scenarios and backups need no flag.
+the command names them and creates nothing. The same holds for an id that
+says more than its title. Add --share-unlisted to let all capitals read them.
+Built-in scenarios and backups need no flag.
 
 The --hosts file has one line per capital:
 

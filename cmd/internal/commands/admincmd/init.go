@@ -55,10 +55,14 @@ func InitCommand(e *console.Env) *cli.Command {
 			if err != nil {
 				return err
 			}
-			unlisted := withheldText(s.Scenario) + unlistedText(agenda.Found(s.Scenario, s.Text))
+			founded := agenda.Found(s.Scenario, s.Text)
+			unlisted := withheldText(s.Scenario) + unlistedText(founded) + longIDsText(founded)
 			isBuiltIn := bytes.Equal(s.Text, scenarios.BuiltIn(s.ID))
 			if unlisted != "" && !isBuiltIn && !c.Bool("share-unlisted") {
 				return console.Usagef(unlistedRefusal, s.File, unlisted)
+			}
+			if !isBuiltIn {
+				s = launch.WithNeutralID(s)
 			}
 			made, plans, err := launch.Found(s, folder, places, c.Bool("chaos"))
 			if err != nil {
@@ -125,6 +129,7 @@ const unlistedRefusal = `init: every capital could read these parts of %s, which
   - For terms and values: use a copy in "format: 2" without the top-level "terms" key and the parties' positions.
     Then any value can be proposed, and none is listed.
   - For a withheld term or value that is no secret: set "withheld: false" on the term. For a plan's title: change it.
+  - For an id: rename it throughout the file.
   - Add --share-unlisted to share them on purpose.`
 
 // withheldText names, a line each, the terms, values and titles of shared plans that a redacted copy would withhold.
