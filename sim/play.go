@@ -62,13 +62,14 @@ var stuckAfter = bubble.DefaultWatchdog
 var virtualTurn = make(chan struct{}, 1)
 
 // runInTurn is [bubble.Run] after all earlier runs in virtual time, unless ctx ends before.
-func runInTurn(ctx context.Context, o bubble.Options, f func()) error {
+// It asks whether the seed works during its turn, since that question also waits for the run of another call.
+func runInTurn(ctx context.Context, o bubble.Options, f func()) (unseeded bool, err error) {
 	select {
 	case virtualTurn <- struct{}{}:
 		defer func() { <-virtualTurn }()
-		return bubble.Run(o, f)
+		return !bubble.SeedWorks(), bubble.Run(o, f)
 	case <-ctx.Done():
-		return ctx.Err()
+		return false, ctx.Err()
 	}
 }
 
@@ -130,6 +131,7 @@ func PlayVariant(ctx context.Context, s *model.Scenario, o Options) (*Report, er
 	watchdog := stuckAfter + time.Duration(len(agents))*max(agent.DefaultLimits().Total, o.limits().Answer)
 	var report *Report
 	var failed error
+	var unseeded bool
 	stop := ctx.Done() // Done is called here, since a channel that is created in virtual time cannot be used outside
 	var alive atomic.Uint64
 	var calls watchCalls
@@ -144,7 +146,7 @@ func PlayVariant(ctx context.Context, s *model.Scenario, o Options) (*Report, er
 	switch {
 	case o.On == Virtual:
 		bubble.EnableSeed()
-		err = runInTurn(ctx, bubble.Options{Seed: seed, Deterministic: true, Watchdog: watchdog, Alive: &alive, MemoryLimit: memoryLimit(o),
+		unseeded, err = runInTurn(ctx, bubble.Options{Seed: seed, Deterministic: true, Watchdog: watchdog, Alive: &alive, MemoryLimit: memoryLimit(o),
 			Linger: bubble.DefaultLinger + 2*maxDelay(s)}, func() { play(context.Background()) })
 	case o.On == Wall:
 		play(ctx)
@@ -169,7 +171,7 @@ func PlayVariant(ctx context.Context, s *model.Scenario, o Options) (*Report, er
 	}
 	report.WallTime = time.Since(began)
 	addLogs(report, agents)
-	report.Unseeded = o.On == Virtual && !bubble.SeedWorks()
+	report.Unseeded = unseeded
 	return report, nil
 }
 

@@ -130,3 +130,37 @@ func TestACallThatWaitsForAnotherEndsWithItsContext(t *testing.T) {
 	}
 	play(t, s, sim.Options{})
 }
+
+// hooked is a context that calls a function whenever it is asked for its error.
+type hooked struct {
+	context.Context
+	asked func()
+}
+
+func (c hooked) Err() error {
+	c.asked()
+	return c.Context.Err()
+}
+
+func TestAFinishedCallDoesNotWaitForTheNext(t *testing.T) {
+	s := parseText(t, completeTalks)
+	began, goOn, second := make(chan struct{}), make(chan struct{}), make(chan error)
+	block := sync.OnceFunc(func() {
+		close(began)
+		<-goOn
+	})
+	startSecond := sync.OnceFunc(func() { // a call asks its context only after its run
+		go func() {
+			_, err := sim.Play(t.Context(), s, sim.Options{Progress: func(_, _ float64) { block() }})
+			second <- err
+		}()
+		<-began
+	})
+	if _, err := sim.PlayVariant(hooked{t.Context(), startSecond}, s, sim.Options{}); err != nil {
+		t.Error(err)
+	}
+	close(goOn)
+	if err := <-second; err != nil {
+		t.Errorf("the first call waited until the second one gave up: %.100s", err)
+	}
+}
