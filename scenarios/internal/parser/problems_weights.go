@@ -180,6 +180,8 @@ func (p *Parser) weightedRuleCure(name string) string {
 		return lead + "rule: " + weightedMajority(name)
 	case isShare(written.Text):
 		return lead + "rule: " + weightedRule("share: "+written.YAML(), name)
+	case slices.ContainsFunc(written.Entries, isMisplacedShare): // that mistake has its own hint
+		return ""
 	case written.HasField("share", "weight") && !written.HasField("of"):
 		clauses := strings.Join(syntax.NamesOf(written.Entries, (*syntax.Entry).Pair), ", ")
 		return lead + "rule: " + weightedRule(clauses, name)
@@ -203,3 +205,50 @@ func weightedRule(clauses, name string) string {
 
 // weightedMajority writes the rule that needs more than half of a weight.
 func weightedMajority(name string) string { return weightedRule(`share: "> 50%"`, name) }
+
+// isMisplacedShare reports whether a clause that takes a number has a share, as in weight: 65%.
+// Without its sign, that would be a much weaker rule.
+func isMisplacedShare(e syntax.Entry) bool {
+	if e.Key != "weight" && e.Key != "yes" {
+		return false
+	}
+	_, rest := spelling.Comparison(e.Value.Text)
+	_, notNumber := spelling.Number(rest)
+	return notNumber != nil && isValidShare(e.Value.Text)
+}
+
+// withShares writes a rule with the key "share" for each misplaced share. A weight without a name gets the usual one.
+func withShares(rule *syntax.Node, usualWeight string) string {
+	of := "of: " + spelling.WriteText(usualWeight)
+	if named := rule.Field("of"); named != nil {
+		of = "of: " + named.YAML()
+	}
+	owner := "" // the key to which "of" belongs
+	for _, key := range []string{"yes", "share", "weight"} {
+		if rule.HasField(key) && (key == "weight" || rule.HasField("of")) {
+			owner = key
+		}
+	}
+	var clauses []string
+	shares := 0
+	for _, e := range rule.Entries {
+		clause, isShare := e.Pair(), isMisplacedShare(e) || e.Key == "share"
+		if isShare {
+			clause = "share: " + e.Value.YAML()
+			shares++
+		}
+		if e.Key == owner {
+			clause += ", " + of
+		}
+		if among := rule.Field("among"); among != nil && (isShare || e.Key == "yes" || e.Key == "quorum") {
+			clause += ", among: " + among.YAML()
+		}
+		if e.Key != "of" && e.Key != "among" {
+			clauses = append(clauses, clause)
+		}
+	}
+	if shares > 1 || rule.HasField("among") && len(clauses) > 1 { // a mapping has each key only once
+		return "{all: [{" + strings.Join(clauses, "}, {") + "}]}"
+	}
+	return "{" + strings.Join(clauses, ", ") + "}"
+}

@@ -91,10 +91,17 @@ func (p *Parser) checkProcedureKeys(name string, v syntax.Value) {
 	known := syntax.KeysOf["procedure"]
 	switch {
 	case v.Kind == syntax.List:
-		p.Problem(v.Pos, v.Path, "use "+name+": {stages: "+v.YAML()+"}", "a procedure must be a mapping, not a list")
+		meant := "{stages: " + v.YAML() + "}"
+		if !syntax.Every(v.AsList(), func(stage syntax.Value) bool { return stage.Has("rule") }) {
+			meant = p.suggestProcedure(v.Only(nil))
+		}
+		p.Problem(v.Pos, v.Path, "use "+name+": "+meant, "a procedure must be a mapping, not a list")
 	case len(v.Entries) == 0:
-		hint := cmp.Or(p.SpaceHint(v.Pos.Line), "use "+name+": "+p.suggestProcedure(v))
-		p.Problem(v.Pos, v.Path, hint, `a procedure must be a mapping with "rule" or "stages"`)
+		hint := "use " + name + ": " + p.suggestProcedure(v)
+		if v.Kind == syntax.Scalar && !p.namesRule(v.Text) {
+			hint = "use " + name + ": " + p.suggestProcedure(v.WithText("RULE", v.Pos)) + ", with a rule such as majority, 2/3 or {yes: 2}"
+		}
+		p.Problem(v.Pos, v.Path, cmp.Or(p.SpaceHint(v.Pos.Line), hint), `a procedure must be a mapping with "rule" or "stages"`)
 	case v.Has("stages"):
 		known = known[:slices.Index(known, "stages")+1]
 	}
@@ -176,6 +183,12 @@ func (p *Parser) findRule(v syntax.Value) terms.Rule {
 //	{yes: 9, no_objection_from: [...]}
 func (p *Parser) clauses(v syntax.Value) terms.Rule {
 	p.checkMapping(v, "a rule", syntax.KeysOf["rule"])
+	if i := slices.IndexFunc(v.Entries, isMisplacedShare); i >= 0 {
+		x := v.ValueOf(v.Entries[i])
+		p.Problem(x.Pos, x.Path, "use "+withShares(v.Node, p.usualWeightName()),
+			`%s is a share, but %q takes an absolute number; a share belongs under "share"`, message.Quote(x.Text), v.Entries[i].Key)
+		return terms.Rule{}
+	}
 	var all []terms.Rule
 	for _, e := range v.Entries {
 		if e.Key != "of" && e.Key != "among" {

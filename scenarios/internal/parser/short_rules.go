@@ -48,6 +48,19 @@ func isShare(word string) bool {
 	return notShare == nil && notCount != nil
 }
 
+// isValidShare reports whether a word is a share that a rule can require.
+func isValidShare(word string) bool {
+	_, rest := spelling.Comparison(word)
+	part, whole, _ := spelling.Share(rest)
+	return isShare(word) && part > 0 && part <= whole
+}
+
+// namesRule reports whether a word is accepted as a rule.
+func (p *Parser) namesRule(word string) bool {
+	_, isBuiltIn := builtInRules[spelling.Key(word)]
+	return isBuiltIn || isValidShare(word) || slices.Contains(slices.Collect(p.rules.names()), word)
+}
+
 // rejectRule reports a word that names no rule. Only a share or a number in it says which is meant:
 // a "qualified majority" is not the rule majority.
 func (p *Parser) rejectRule(v syntax.Value, known []string) {
@@ -61,7 +74,7 @@ func (p *Parser) rejectRule(v syntax.Value, known []string) {
 		`or "rule: {yes: 3}" for a minimum number`
 	if n, err := spelling.Whole(v.Text); err == nil && n > 0 && n <= int64(len(p.everyone())) {
 		hint = fmt.Sprintf("to require at least that many consents, use rule: {yes: %d}", n)
-	} else if isShare(rest) {
+	} else if isValidShare(rest) {
 		hint = "use rule: " + spelling.WriteText(rest)
 	} else if hasWordOf(key, []string{"weighted", "weight", "weights"}) {
 		hint = p.weightedRuleHint()
