@@ -1,10 +1,12 @@
 package page
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/explain/overview"
@@ -16,7 +18,7 @@ import (
 type difference struct {
 	Text  string     `json:"text"`            // says which plans end differently
 	Table [][]string `json:"table,omitempty"` // if several do: a head, and a row with both endings for each plan
-	More  string     `json:"more,omitempty"`  // counts the plans that have no row
+	More  string     `json:"more,omitempty"`  // names the plans that have no row
 	Plan  string     `json:"plan,omitempty"`  // the id of the first plan that ends differently
 	parting
 
@@ -28,6 +30,7 @@ type side struct {
 	*Run
 	film  *filmRun
 	words wording.Words
+	read  reading
 	label string
 	where string // tells the run from the other one in a sentence: "with seed 7"
 }
@@ -35,7 +38,8 @@ type side struct {
 // pair is a plan at the ends of two runs.
 type pair struct {
 	id, name string
-	ends     [2]*account.Plan // nil in a run whose scenario lacks the plan
+	ends     [2]*account.Plan   // nil in a run whose scenario lacks the plan
+	read     [2]*terms.PlanView // the same, with values that can be compared: see reading
 	change   account.Change
 }
 
@@ -46,7 +50,7 @@ func differenceOf(runs []*Run, films []filmRun) *difference {
 	}
 	var sides [2]*side
 	for i, run := range runs {
-		sides[i] = &side{Run: run, film: &films[i], words: films[i].words}
+		sides[i] = &side{Run: run, film: &films[i], words: films[i].words, read: reading{&run.Scenario.Charter, &runs[1-i].Scenario.Charter}}
 		sides[i].label, sides[i].where = labelOf(run, runs)
 	}
 	all := pairsOf(sides)
@@ -77,6 +81,11 @@ func pairsOf(sides [2]*side) (all []*pair) {
 			byID[id].ends[i] = told
 		}
 	}
+	for _, p := range all {
+		for i, s := range sides {
+			p.read[i] = s.read.plan(*p.end(i).View)
+		}
+	}
 	return all
 }
 
@@ -105,9 +114,14 @@ func withoutCutShort(sides [2]*side, all []*pair) []*pair {
 		if !isInFirst || !isInSecond || !isOver(a.Agreement) || !isOver(b.Agreement) {
 			return false
 		}
-		isUnchanged := account.Compare(&a, &b) == account.Unchanged && account.Compare(&b, &a) == account.Unchanged
+		isUnchanged := changeBetween(sides[0].read.plan(a), sides[1].read.plan(b)) == account.Unchanged
 		return isUnchanged && lastEquallyLong(a.Agreement, b.Agreement)
 	})
+}
+
+// changeBetween compares in both directions, since an agreement can end sooner in either run.
+func changeBetween(a, b *terms.PlanView) account.Change {
+	return cmp.Or(account.Compare(a, b), account.Compare(b, a))
 }
 
 func isOver(a *terms.Agreement) bool {
@@ -129,10 +143,7 @@ func differingPairs(all []*pair) []*pair {
 	var changed, others []*pair
 	for _, p := range all {
 		a, b := p.end(0), p.end(1)
-		p.change = account.Compare(a.View, b.View)
-		if p.change == account.Unchanged { // an agreement can end sooner in either run
-			p.change = account.Compare(b.View, a.View)
-		}
+		p.change = changeBetween(p.read[0], p.read[1])
 		switch {
 		case p.change != account.Unchanged:
 			changed = append(changed, p)
@@ -181,10 +192,11 @@ func (d *difference) describe(sides [2]*side, differing []*pair, all int) {
 	for _, p := range listed {
 		d.Table = append(d.Table, []string{p.name, p.endingIn(sides, 0).cell, p.endingIn(sides, 1).cell})
 	}
-	if rest := len(differing) - len(listed); rest == 1 {
-		d.More = "1 more plan ends differently."
-	} else if rest > 1 {
-		d.More = fmt.Sprintf("%d more plans end differently.", rest)
+	rest := terse.Each(differing[len(listed):], func(p *pair) string { return p.name })
+	if len(rest) == 1 {
+		d.More = "1 more plan ends differently: " + rest[0] + "."
+	} else if len(rest) > 1 {
+		d.More = fmt.Sprintf("%d more plans end differently: %s.", len(rest), overview.List(rest))
 	}
 }
 
@@ -218,7 +230,7 @@ func (p *pair) endingIn(sides [2]*side, run int) phrase {
 	}
 	ending := agreementEnding(own, w)
 	if other.View.Agreement != nil {
-		return ending.and(p.detail(own.View, other.View, w))
+		return ending.and(p.detail(run, w))
 	}
 	adopted := state("adopted on " + moment(own.View.DecidedAt, w))
 	switch overview.EndingOf(own) {
@@ -262,11 +274,12 @@ func agreementEnding(p *account.Plan, w wording.Words) phrase {
 }
 
 // detail shows the difference between two agreements that their endings and dates may not show.
-func (p *pair) detail(own, other *terms.PlanView, w wording.Words) string {
+func (p *pair) detail(run int, w wording.Words) string {
+	own, other := p.end(run).View, p.end(1-run).View
 	a := own.Agreement
 	switch {
-	case account.OtherText(own, other):
-		return " (" + ownTerms(own, other, w) + ")"
+	case account.OtherText(p.read[0], p.read[1]):
+		return " (" + p.ownTerms(run, w) + ")"
 	case a.Facts.Ending != nil && !account.HasHeld(own):
 		return " without entering into force"
 	case p.change == account.ChangedExtensions && a.Extensions == 0:
@@ -287,13 +300,17 @@ func (p *pair) detail(own, other *terms.PlanView, w wording.Words) string {
 	return ""
 }
 
-// ownTerms writes the first terms of a text that another text lacks, or has with another value.
-func ownTerms(own, other *terms.PlanView, w wording.Words) string {
+// ownTerms writes the first terms of the text in one run that the other text lacks, or has with another value.
+func (p *pair) ownTerms(run int, w wording.Words) string {
 	const mostTerms = 2
-	isShared := func(x terms.Setting) bool {
-		return slices.ContainsFunc(other.Terms, func(y terms.Setting) bool { return x.Term == y.Term && x.Value.Equal(y.Value) })
+	var own []terms.Setting
+	for i, x := range p.read[run].Terms {
+		isSame := func(y terms.Setting) bool { return x.Term == y.Term && x.Value.Equal(y.Value) }
+		if !slices.ContainsFunc(p.read[1-run].Terms, isSame) {
+			own = append(own, p.end(run).View.Terms[i])
+		}
 	}
-	articles := w.Articles(slices.DeleteFunc(slices.Clone(own.Terms), isShared))
+	articles := w.Articles(own)
 	if len(articles) == 0 {
 		return "with fewer terms"
 	}

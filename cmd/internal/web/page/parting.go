@@ -44,7 +44,7 @@ type gist struct {
 func partingOf(sides [2]*side, plans []*pair, withFaults bool) parting {
 	var all [2][]occurrence
 	for run, s := range sides {
-		all[run] = recorded(s.Report.Record, run)
+		all[run] = s.recorded(run)
 	}
 	isAllRecorded := !sides[0].hasHinderedMoves() && !sides[1].hasHinderedMoves()
 	hasSameMoves := isAllRecorded && firstUnmatched(onlyMoves(all[0]), onlyMoves(all[1])) == nil
@@ -103,12 +103,12 @@ func orderOf(sides [2]*side, all [2][]occurrence, endDifferently bool) parting {
 }
 
 // recorded returns the moves of the capitals in a record, and the changes of the plans' states.
-func recorded(record []terms.Entry, run int) (all []occurrence) {
-	versions := map[string]int{}
+func (s *side) recorded(run int) (all []occurrence) {
+	record, versions := s.Report.Record, map[string]int{}
 	for i := range record {
 		e := &record[i]
 		if m := &e.Move; !m.Verb.HasNoCapital() && m.Verb != terms.VerbClock {
-			all = append(all, occurrence{gist: gistOfMove(e, versions[m.Plan]), run: run, move: i + 1, entry: e})
+			all = append(all, occurrence{gist: s.gistOfMove(e, versions[m.Plan]), run: run, move: i + 1, entry: e})
 		}
 		for j := range e.Result.Events {
 			event := &e.Result.Events[j]
@@ -122,8 +122,8 @@ func recorded(record []terms.Entry, run int) (all []occurrence) {
 }
 
 // gistOfMove leaves out what depends on the run's other moves, such as the move's number. The plan has the given version.
-func gistOfMove(e *terms.Entry, version int) gist {
-	m := e.Move
+func (s *side) gistOfMove(e *terms.Entry, version int) gist {
+	m := s.read.move(e.Move)
 	m.Conference, m.Number, m.Version = "", 0, cmp.Or(m.Version, version)
 	return gist{at: m.Time, what: fmt.Sprintln("move", m.Capital, m.Verb, m.Plan), content: fmt.Sprint(m.Digest()), result: e.Result.Code}
 }
