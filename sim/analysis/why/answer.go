@@ -2,6 +2,7 @@ package why
 
 import (
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/briefing"
 	"github.com/parley-sim/parley/sim/report/wording"
 )
@@ -172,6 +173,7 @@ type Change struct {
 	overrules  string        // the decision after the adoption that the change removes, such as "objection to an extension"; "" if it removes none
 	partOf     *Change       // the change that removes the whole step, if this one removes one of its capitals; can be nil
 	vote       *changedVote  // nil unless the change gives or removes an answer in a round
+	fault      *model.Step   // the fault that the change removes, or removes for one capital; nil for other changes, and for a repair
 }
 
 // phrase has the words before and after the variant of a change: "" and " had consented to it".

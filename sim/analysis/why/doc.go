@@ -11,7 +11,7 @@
 //
 // Single changes are tried first. Then pairs are tried, mostly of changes that are not enough alone.
 // Three or more changes are tried together only if all of them are answers of capitals, longer votes,
-// or the values of the nearest text that can pass. A text that breaks a link between terms is no flip.
+// the values of the nearest text that can pass, or removals of faults. A text that breaks a link between terms is no flip.
 // The length of a vote and the time of a move change by an hour, six hours,
 // a day, two days or a week. These changes are never tried together with those of another kind.
 //
@@ -25,6 +25,7 @@
 // Everything else stays as in the file. Policies and steps with "when" react to a change. Other
 // steps of the script do not. If a stage opens at another time, policies draw other random
 // delays. So a change must also lead to the goal with the old delays: otherwise it is chance.
+// The removal of faults is exempt: if the plan reaches the goal without any fault, such a flip is always listed first.
 //
 // # Conclusions
 //

@@ -8,6 +8,7 @@ import (
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/explain/replay"
 	"github.com/parley-sim/parley/sim/explain/surprise"
 	"github.com/parley-sim/parley/sim/report/wording"
 )
@@ -115,17 +116,10 @@ func firstWrongRead(got, want []string) string {
 	return ""
 }
 
-// faultsOf returns the faults that can be left out. A repair cannot: without it, a short crash would last for ever.
-func faultsOf(script []model.Step) []model.Step {
-	return slices.DeleteFunc(slices.Clone(script), func(x model.Step) bool { return !breaks(x) })
-}
-
-func breaks(x model.Step) bool { return x.IsFault() && !x.Fault.Kind.Repairs() }
-
 // HasUnnamedFaults reports whether some of a run's faults may have failed an expectation, and its report cannot say which.
 func HasUnnamedFaults(r *sim.Report) bool {
 	f := firstFailure(r)
-	if f == nil || len(faultsOf(r.Scenario.Script)) < 2 {
+	if f == nil || len(replay.Faults(r.Scenario.Script)) < 2 {
 		return false
 	}
 	i := slices.IndexFunc(r.Plans, func(v terms.PlanView) bool { return v.ID == f.part.PlanID() })

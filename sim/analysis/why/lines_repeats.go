@@ -14,8 +14,8 @@ import (
 // So the reader is told to write the rounds out, and the diff starts from the file that has them.
 
 // writtenSteps returns a step for each item of the file's script: of a repeated step, its first round.
-func writtenSteps(s *model.Scenario) []model.Step {
-	return slices.DeleteFunc(slices.Clone(s.Script), func(x model.Step) bool { return x.Pos.Round > 0 })
+func writtenSteps(script []model.Step) []model.Step {
+	return slices.DeleteFunc(slices.Clone(script), func(x model.Step) bool { return x.Pos.Round > 0 })
 }
 
 // roundsAt returns the rounds of the step that begins at an index of a script. It returns nil for a later round.
@@ -31,7 +31,7 @@ func roundsAt(script []model.Step, first int) []model.Step {
 // such step. It returns no instructions if the played text still repeats all that the file does.
 func (f *changeFinder) withRoundsOf(played string) (text string, instructions []changedLine) {
 	script := f.scenario.Script
-	if len(writtenSteps(f.scenario)) == len(script) {
+	if len(writtenSteps(script)) == len(script) {
 		return "", nil
 	}
 	changed, err := scenarios.Parse("", []byte(played))

@@ -32,7 +32,11 @@ func (p *printer) writeList(l changeList) (unlisted int) {
 		return 0
 	}
 	if !p.verbose {
-		slices.SortStableFunc(groups, func(a, b flipGroup) int { return a.flips[0].Size - b.flips[0].Size })
+		bySize := groups
+		if groups[0].flips[0].onlyRemovesFaults() { // it shows the cause, however many faults it takes
+			bySize = groups[1:]
+		}
+		slices.SortStableFunc(bySize, func(a, b flipGroup) int { return a.flips[0].Size - b.flips[0].Size })
 	}
 	groups = withVotesBeforeNewRules(groups)
 	if !p.verbose {
@@ -110,17 +114,20 @@ func (p *printer) writeGroup(n int, g flipGroup) {
 		if c.Kind == KindFault {
 			look = prose.Faint
 		}
-		variant, isFirst := variantsText(g.variants[i]), i == 0
+		variant, from := variantsText(g.variants[i]), i
 		for ; len(g.variants[i]) == 1 && i+1 < len(changes) && changes[i+1].phrase == c.phrase && len(g.variants[i+1]) == 1; i++ {
 			next := changes[i+1] // another capital makes the same change
 			c.Capitals = union(c.Capitals, next.Capitals...)
 			variant = p.words.List(c.Capitals)
 		}
 		text := c.phrase.with(variant)
+		if c.variant == "" && i > from { // such as the rounds of a fault on one day
+			text = fmt.Sprintf("%s, in each of %d steps", c.phrase.with(""), i-from+1)
+		}
 		if i == len(changes)-1 {
 			text += "."
 		}
-		if !isFirst {
+		if from > 0 {
 			text = "and " + text
 		}
 		p.writePara(look, first, indent, text)

@@ -104,14 +104,20 @@ func (f *changeFinder) addOtherTimes(step int, s *model.Step) {
 // addFault also adds a change for each of them: the fault hits only the others.
 func (f *changeFinder) addFault(step int, fault *model.Fault) {
 	path := []string{"script", strconv.Itoa(step)}
-	what := string(fault.Kind) + f.writtenAt(append(path, string(fault.Kind))...) // such as "isolate kyiv"
+	var removed *model.Step
+	if !fault.Kind.Repairs() {
+		removed = &f.scenario.Script[step]
+	}
+	item := len(writtenSteps(f.scenario.Script[:step+1])) - 1                                  // the rounds of a repeated step are one item of the file
+	what := string(fault.Kind) + f.writtenAt("script", strconv.Itoa(item), string(fault.Kind)) // such as "isolate kyiv"
 	c := f.addChange(KindFault, fmt.Sprintf("the fault “%s” had not happened%s", what, f.dayOfStep(step)), removeKey(path...))
 	c.Capitals = append(c.Capitals, fault.Capitals...) // if the fault names no capitals, the list stays empty: it must not be nil
+	c.fault = removed
 	for _, id := range fault.Capitals {
 		if rest := without(fault.Capitals, id); len(rest) > 0 {
 			e := setKey(listYAML(rest), append(path, string(fault.Kind))...)
-			f.addVariant(KindFault, phrase{"the fault “" + what + "” had not affected ", f.dayOfStep(step)}, f.words.Name(id),
-				e).Capitals = []string{id}
+			part := f.addVariant(KindFault, phrase{"the fault “" + what + "” had not affected ", f.dayOfStep(step)}, f.words.Name(id), e)
+			part.Capitals, part.fault = []string{id}, removed
 		}
 	}
 }

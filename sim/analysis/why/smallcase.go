@@ -10,6 +10,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/explain/overview"
+	"github.com/parley-sim/parley/sim/explain/replay"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
@@ -42,7 +43,7 @@ type NeededFault struct {
 
 func (x *shrinker) caseOf(faults []model.Step) *SmallCase {
 	s, found := x.base.Scenario, x.base.Findings[x.failure.index]
-	c := &SmallCase{Line: found.Pos.Line, Plan: x.failure.part.PlanID(), Of: len(faultsOf(s.Script)),
+	c := &SmallCase{Line: found.Pos.Line, Plan: x.failure.part.PlanID(), Of: len(replay.Faults(s.Script)),
 		base: x.base, failures: countFailures(x.base), isUnknown: x.base.NoQuorum && !found.Settled}
 	narrowed := *x.base
 	narrowed.Findings = slices.Clone(narrowed.Findings)

@@ -56,3 +56,17 @@ func AsPlayed(script []model.Step, r *sim.Report) []model.Step {
 	}
 	return script
 }
+
+// Faults returns the faults that can be left out. A repair cannot: without it, a short crash would last for ever.
+func Faults(script []model.Step) []model.Step {
+	return slices.DeleteFunc(slices.Clone(script), func(x model.Step) bool { return !breaks(x) })
+}
+
+func breaks(x model.Step) bool { return x.IsFault() && !x.Fault.Kind.Repairs() }
+
+// WithOnly returns a script with only some of its faults, and all its repairs.
+func WithOnly(script, faults []model.Step) []model.Step {
+	return Without(script, func(x model.Step) bool {
+		return breaks(x) && !slices.ContainsFunc(faults, func(f model.Step) bool { return f.Pos == x.Pos })
+	})
+}
