@@ -216,3 +216,26 @@ script:
 		}
 	}
 }
+
+func TestALostVetoDecidesBesideALostAmendment(t *testing.T) {
+	const file = `format: 2
+capitals: [london, paris, kyiv, moscow, berlin]
+procedure: {rule: majority, veto: [moscow], window: 5d}
+script:
+  - {at: day 1, propose: truce, terms: {force: nato}, by: [london, kyiv, berlin]}
+  - {at: day 2, partition: [[paris, moscow], [london, kyiv, berlin]], for: 5d}
+  - {at: day 2, %s}
+  - {at: day 3, %s}
+`
+	const veto, amend = "veto: truce, citing: force, by: moscow", "amend: truce, set: {force: none}, by: [paris, london, kyiv, moscow, berlin]"
+	for _, x := range [][3]string{ // two lost moves, and those that decide
+		{veto, amend, "moscow veto paris amend"},
+		{"object: truce, by: moscow", amend, "moscow object paris amend"},
+		{"object: truce, by: paris", amend, "paris amend"},
+		{"consent: truce, by: moscow", amend, "paris amend"},
+	} {
+		if got := deciding(account.Of(playText(t, fmt.Sprintf(file, x[0], x[1])))[0]); got != x[2] {
+			t.Errorf("%q: got %q", x, got)
+		}
+	}
+}

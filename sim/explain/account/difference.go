@@ -50,10 +50,15 @@ func (d *difference) losses() []loss {
 
 // ofRound returns those of the losses in a round that its end depends on.
 func (d *difference) ofRound(lost []loss, ours, theirs *round) []loss {
-	if ends := terse.Filter(lost, func(x loss) bool { return endsRound(&x.entry.Move) }); len(ends) > 0 {
-		return ends
-	}
 	answers := terse.Filter(lost, loss.takesPosition)
+	if ends := terse.Filter(lost, func(x loss) bool { return endsRound(&x.entry.Move) }); len(ends) > 0 {
+		if ours.end.event != terms.EventStagePassed {
+			return ends
+		}
+		// The old text has passed, and a lost no would have stopped it even without the move that replaces it.
+		noes := terse.Filter(answers, func(x loss) bool { return positions[x.entry.Move.Verb] == terms.Object })
+		return append(d.counted(noes, ours, theirs), ends...)
+	}
 	others := d.needed(terse.Filter(lost, func(x loss) bool { return !x.takesPosition() }))
 	if counted := d.counted(answers, ours, theirs); len(counted)+len(others) > 0 {
 		return append(counted, others...)
