@@ -41,7 +41,7 @@ func (t *tester) showFirst(r *Result, file []byte) error {
 	if file == nil || r.NotTried.Interrupted {
 		return nil
 	}
-	for i, faults := range shifts(f.faults) {
+	for i, faults := range shifts(f.faults, t.brief(0)) {
 		for _, steps := range t.stepLists(r, faults) {
 			run, err := t.playWith(file, steps)
 			if err != nil {
@@ -56,20 +56,20 @@ func (t *tester) showFirst(r *Result, file []byte) error {
 	return nil
 }
 
-// shifts returns some faults as they are, and then with times that differ by a minute. --with cannot put a
+// shifts returns some faults as they are, and then with times that differ a little. --with cannot put a
 // fault before a move with a range of times, nor a timeout after a fault that follows a move of its time.
-func shifts(faults []faultfile.Fault) [][]faultfile.Fault {
+func shifts(faults []faultfile.Fault, by terms.Duration) [][]faultfile.Fault {
 	all := [][]faultfile.Fault{faults}
-	if first := faults[0]; first.Kind != model.FaultTimeout && first.At >= terms.Minute {
-		first.At -= terms.Minute
-		first.For += terms.Minute
+	if first := faults[0]; first.Kind != model.FaultTimeout && first.At >= by {
+		first.At -= by
+		first.For += by
 		all = append(all, append([]faultfile.Fault{first}, faults[1:]...))
 	}
 	for _, known := range slices.Clone(all) {
 		for i, x := range known {
 			if x.Kind == model.FaultTimeout {
 				later := slices.Clone(known)
-				later[i].At += terms.Minute
+				later[i].At += by
 				all = append(all, later)
 			}
 		}

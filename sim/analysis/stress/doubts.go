@@ -100,7 +100,7 @@ func (s *search) keepingFromVotes() (all []faultfile.Fault) {
 			all = append(all, f.Lasting(length))
 		}
 	}
-	brief := briefest(s.Survives)
+	brief := s.brief(s.Survives)
 	for _, v := range s.unansweredVotes() {
 		if s.kind == Partition {
 			add(v.from, v.until-v.from+brief)

@@ -43,12 +43,13 @@ func (r *Result) WriteVerbose(to io.Writer, o text.Options, folder string) error
 
 // writeFindings writes the chosen findings as sentences under a heading, if there are any.
 func (r *Result) writeFindings(page *text.Page, heading, folder string, chosen func(*Finding) bool) {
-	for i, equal := range r.together(chosen) {
+	groups, rounds := r.withoutOtherRounds(r.together(chosen))
+	for i, equal := range groups {
 		if i == 0 {
 			page.Gap()
 			page.Para(text.Bold, "", "", heading)
 		}
-		page.Para(text.Plain, "- ", "  ", r.sentence(equal))
+		page.Para(text.Plain, "- ", "  ", r.sentence(equal)+otherRounds(rounds[i]))
 		if equal[0].Kind == Draw {
 			r.writeCure(page, "  ", equal[0])
 		}
@@ -136,11 +137,11 @@ func (r *Result) ifElected(f *Finding) (clause string) {
 
 // changes says what the fault of equal findings makes of the plans.
 func (r *Result) changes(equal ...*Finding) string {
-	var parts []string
+	var all []planClause
 	for _, c := range equal[0].namedChanges() {
-		parts = append(parts, r.words().Plan(c.ID)+" "+r.became(equal, c))
+		all = append(all, planClause{r.words().NamingRounds().Plan(c.ID), r.became(equal, c), c.kindIn(equal[0])})
 	}
-	return strings.Join(parts, "; ")
+	return joinClauses(all)
 }
 
 // briefFault names the fault that causes the election of a finding.
@@ -245,6 +246,8 @@ func (r *Result) became(equal []*Finding, c Change) string {
 	switch how := account.Change(c.How); {
 	case c.Sooner:
 		return "expires before " + r.since(planIn(r.base, c.ID).Agreement.Until)
+	case c.wasVetoed:
+		return "is " + c.state()
 	case c.OtherText:
 		return "is adopted with different terms"
 	case c.changesSuccessor() && c.Agreement == terms.Collapsed:

@@ -22,7 +22,7 @@ func (r *Result) writeOthers(page *text.Page) {
 	}
 	first := r.first.finding
 	others := slices.DeleteFunc(r.listed(), func(f *Finding) bool { return f.OnlyHorizon || f.hasFaultOf(first) })
-	listed := distinct(first, others)
+	listed := r.distinct(first, others)
 	page.Gap()
 	if !slices.ContainsFunc(listed, func(f *Finding) bool { return !f.hasEffectOf(first) }) {
 		page.Para(text.Plain, "", "", r.sameEffect(first, others))
@@ -44,12 +44,13 @@ func (r *Result) writeOthers(page *text.Page) {
 	page.Table("  ", nil, table)
 }
 
-// distinct returns the findings that get a row. A capital gets one for each outcome, whether it is down or cut off.
-func distinct(first *Finding, others []*Finding) (all []*Finding) {
+// distinct returns the findings that get a row. A capital gets one for each outcome, whether it is down or cut off,
+// and whichever rounds of a repeated plan it hits.
+func (r *Result) distinct(first *Finding, others []*Finding) (all []*Finding) {
 	shown := []*Finding{first}
 	for _, f := range others {
 		hasOutcome := func(g *Finding) bool {
-			return slices.EqualFunc(f.namedChanges(), g.namedChanges(), hasSameState) && !g.OnlyHorizon
+			return slices.EqualFunc(r.foldedChanges(f), r.foldedChanges(g), hasSameState) && !g.OnlyHorizon
 		}
 		repeats := func(g *Finding) bool { return hasOutcome(g) && f.hasTargetOf(g) && f.isElection() == g.isElection() }
 		hasRoom := len(all) < usualRows || !slices.ContainsFunc(shown, hasOutcome)
@@ -159,6 +160,8 @@ func (r *Result) outcomeCell(f *Finding) string {
 // state says in a word or a few what a fault makes of a plan.
 func (c Change) state() string {
 	switch how := account.Change(c.How); {
+	case c.wasVetoed:
+		return "adopted with vetoed terms"
 	case how == account.ChangedText:
 		return "with different terms"
 	case c.changesSuccessor() && c.ReplacedBy != "":

@@ -176,7 +176,7 @@ func (t *tester) voters() (ids []string) {
 // fault returns the target's longest fault from a start: until after the run has ended, unless the search
 // stops sooner. It returns false for the leader's link to itself.
 func (s *search) fault(start terms.Duration) (f faultfile.Fault, possible bool) {
-	unit := briefest(s.longest)
+	unit := s.brief(s.longest)
 	rest := (reachOf(s.file.Scenario, s.base) - start) / unit * unit
 	f = faultfile.Fault{Kind: model.FaultKind(s.kind), Capitals: []string{s.capital}, At: start, For: rest + unit}
 	possible = true
@@ -256,7 +256,7 @@ func isNews(e terms.Event) bool {
 func (s *search) withLastMinutes(moments []terms.Duration, chosen func(*model.Fault) bool) []terms.Duration {
 	all := slices.Clone(moments)
 	for _, at := range s.moments(s.base, func(it *sim.Item) bool { return it.Kind == sim.ItemFault && chosen(it.Fault) }) {
-		if sooner := at - briefest(s.longest); sooner >= 0 {
+		if sooner := at - s.brief(s.longest); sooner >= 0 {
 			all = append(all, sooner)
 		}
 	}

@@ -1,6 +1,7 @@
 package account
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -105,4 +106,35 @@ func lacking(all, others []*terms.Entry) []*terms.Entry {
 		}
 	}
 	return all
+}
+
+// VetoedTexts returns the texts of a plan against which a veto still stood when they were replaced, or when their vote ended.
+func VetoedTexts(r *sim.Report, plan string) (all [][]terms.Setting) {
+	var text []terms.Setting
+	for _, x := range roundsOf(r, plan) {
+		stands := map[string]bool{} // by capital
+		for _, e := range x.moves {
+			if m := &e.Move; m.Plan == plan && (m.IsAnswer() || m.Verb == terms.VerbLift) {
+				stands[m.Capital] = m.Verb == terms.VerbVeto
+			}
+		}
+		if x.stage != "" && slices.Contains(slices.Collect(maps.Values(stands)), true) {
+			all = append(all, text)
+		}
+		if x.end.verb != "" {
+			text = textAfter(text, &x.moves[len(x.moves)-1].Move)
+		}
+	}
+	return all
+}
+
+// textAfter returns the text that a proposal or an amendment makes of another.
+func textAfter(text []terms.Setting, m *terms.Move) []terms.Setting {
+	if m.Draft != nil {
+		return m.Draft.Terms
+	}
+	isReplaced := func(x terms.Setting) bool {
+		return slices.Contains(m.Drop, x.Term) || slices.ContainsFunc(m.Set, func(y terms.Setting) bool { return y.Term == x.Term })
+	}
+	return append(slices.DeleteFunc(slices.Clone(text), isReplaced), m.Set...)
 }
