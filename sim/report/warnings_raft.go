@@ -27,7 +27,7 @@ func (w warner) ofShortFaults(r *sim.Report) (all []Warning) {
 	for i := range r.Timeline {
 		it := &r.Timeline[i]
 		isTestedIsolation := hasTimerTest && isPlayedFault(it, model.FaultIsolate, model.FaultPartition)
-		if !isTestedIsolation && !isPlayedFault(it, badLinks...) {
+		if it.Pos.Line == 0 || !isTestedIsolation && !isPlayedFault(it, badLinks...) { // a sweep's random faults have no line
 			continue
 		}
 		end, isQuiet := quietUntil(r, i)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/overview"
 	"github.com/parley-sim/parley/sim/report/chart"
@@ -19,6 +20,8 @@ type planGroup struct {
 	first int // the index of the first plan
 	ids   []string
 	rows  []row
+
+	others []planGroup // see withoutOtherRounds
 }
 
 func (g *planGroup) varies() bool {
@@ -40,6 +43,57 @@ func (a *answer) planGroups() (groups []planGroup) {
 		groups[place].ids = append(groups[place].ids, p.ID)
 	}
 	return groups
+}
+
+// withoutOtherRounds keeps, of the groups in which the rounds of a repeated plan end in various ways, only the one that
+// is adopted least often. That group gets the others.
+func (a *answer) withoutOtherRounds(groups []planGroup) (kept []planGroup) {
+	rounds, places := a.Base.FirstRounds(), map[string]int{}
+	for _, g := range groups {
+		first := rounds[g.ids[0]]
+		isOfOtherPlan := func(id string) bool { return rounds[id] != first }
+		if first == "" || !a.hasManyPlans() || !g.varies() || slices.ContainsFunc(g.ids, isOfOtherPlan) {
+			kept = append(kept, g)
+			continue
+		}
+		i, isKnown := places[first]
+		if !isKnown {
+			places[first], kept = len(kept), append(kept, g)
+			continue
+		}
+		others := kept[i].others
+		if a.adoptions(g) < a.adoptions(kept[i]) {
+			kept[i], g = g, kept[i]
+		}
+		kept[i].others = append(others, g)
+	}
+	return kept
+}
+
+func (a *answer) adoptions(g planGroup) int {
+	return a.counted.sum.plans[g.first].outcomes[terms.Adopted]
+}
+
+// otherRounds sums up the groups that withoutOtherRounds has left out.
+func (a *answer) otherRounds(groups []planGroup) []chart.Block {
+	if len(groups) == 0 {
+		return nil
+	}
+	var ids []string
+	var counts []int
+	for _, g := range groups {
+		ids, counts = append(ids, g.ids...), append(counts, a.adoptions(g))
+	}
+	place := func(id string) int {
+		return slices.IndexFunc(a.runs.Plans, func(p PlanSummary) bool { return p.ID == id })
+	}
+	slices.SortFunc(ids, func(x, y string) int { return place(x) - place(y) })
+	often := withCommas(slices.Max(counts))
+	if least := slices.Min(counts); least < slices.Max(counts) {
+		often = withCommas(least) + " to " + often
+	}
+	return []chart.Block{para(chart.Plain, "%s%s is adopted in %s of %s.%s", terse.Only(len(ids) > 1, "Each of "), overview.List(ids),
+		often, a.amount(a.counted.Played), terse.Only(!a.isPage, " To see each round, add --verbose."))}
 }
 
 // constantEndings says how the plans end that end in the same way in every run.

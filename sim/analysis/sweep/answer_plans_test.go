@@ -29,3 +29,23 @@ func TestManyPlansShareTheLinesOfAnAnswer(t *testing.T) {
 		}
 	}
 }
+
+func TestTheRoundsOfARepeatedPlanShareAnAnswer(t *testing.T) {
+	const file = `format: 2
+capitals: [a, b, c]
+procedure: {rule: unanimous, window: 5s}
+script:
+  - {at: 0s, propose: op, by: everyone, repeat: 20, every: 2s}
+  - {at: 0s..30s, crash: c, for: 16s}
+`
+	w := randomSweep{t: t, Sweep: sweepWith(t, sweep.Config{Text: file, Runs: 8, Seed: 1})}
+	_, summary := w.play(sweep.Shard{})
+	got := strings.Join(strings.Fields(textOf(t, summary.Answer())), " ")
+	least := summary.Played
+	for _, p := range summary.Plans {
+		least = min(least, p.Outcomes[0].Runs)
+	}
+	if strings.Count(got, " is adopted in ") != 2 || !strings.Contains(got, fmt.Sprintf("is adopted in %d of 8 runs (", least)) {
+		t.Errorf("want the round that is adopted in %d runs, and one sentence for the others:\n%s", least, got)
+	}
+}

@@ -105,3 +105,40 @@ script: [{at: 0h, propose: truce, by: london}, {at: 1d, consent: truce, by: kyiv
 		}
 	}
 }
+
+func TestAnExampleLacksTheScriptedFaultsThatItDoesNotNeed(t *testing.T) {
+	w := sweepOf(t, `format: 2
+capitals: [a, b, c]
+procedure: {rule: majority, window: 5s}
+script:
+  - {at: 10s, propose: op, terms: {x: 1}, by: [a, b], repeat: 3, every: 1s}
+  - {at: 0s..2s, crash: b, for: 20s}
+  - {at: 30s..32s, crash: leader, for: 1s, repeat: 4, every: 5s}
+  - {at: 60s, isolate: c}
+  - {at: 70s, heal: everything}
+`, 2, "seed")
+	play := func(ctx context.Context, s *model.Scenario) (*sim.Report, error) {
+		return sim.Play(ctx, s, sim.Options{})
+	}
+	sum := w.NewSum(Shard{})
+	for run := 1; run <= w.Runs; run++ {
+		r, err := play(t.Context(), w.Variant(run))
+		if err != nil {
+			t.Fatal(err)
+		}
+		sum.Add(w.ResultOf(run, r))
+	}
+	examples, err := sum.Examples(t.Context(), sum.Summary(), play)
+	if err != nil || len(examples) != 1 {
+		t.Fatalf("%d examples for the rounds of one plan: %v", len(examples), err)
+	}
+	s, err := scenarios.Parse("", []byte(examples[0].Text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := play(t.Context(), s)
+	faults := slices.DeleteFunc(slices.Clone(s.Script), func(x model.Step) bool { return !x.IsFault() })
+	if err != nil || !r.Held() || len(faults) != 1 {
+		t.Errorf("want one fault, and the outcome: %v\n%s", err, examples[0].Text)
+	}
+}

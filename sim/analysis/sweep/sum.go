@@ -23,7 +23,8 @@ type Sum struct {
 	unmet  map[Expectation]int   // number of runs in which each expectation failed
 	times  map[string][]timedRun // by the keys of Result.Slowest
 
-	lost *LostVetoes
+	lost     *LostVetoes
+	warnings map[warningKey]FaultWarning
 
 	layout layout
 	once   *Sum // has one run of each case; nil if the runs of a case can differ, or with more than maxDistinct cases
@@ -69,7 +70,8 @@ func (w *Sweep) NewSum(s Shard) *Sum {
 
 func (w *Sweep) newSum(s Shard) *Sum {
 	m := &Sum{sweep: w, shard: s, seen: map[uint64]bool{}, technical: map[string]int{}, expected: map[string]int{}, classes: make([][maxClasses]int, len(w.inputs)),
-		machines: make([]contingencyTable, len(w.inputs)), times: map[string][]timedRun{}, unmet: map[Expectation]int{}, layout: w.layout()}
+		machines: make([]contingencyTable, len(w.inputs)), times: map[string][]timedRun{}, unmet: map[Expectation]int{}, layout: w.layout(),
+		warnings: map[warningKey]FaultWarning{}}
 	for range w.Base.Plans {
 		m.plans = append(m.plans, planCounts{outcomes: map[terms.Outcome]int{}, changed: map[string]int{},
 			blockers: map[string]*Blocker{}, together: map[string]int{}, tables: make([]contingencyTable, len(w.inputs)),
@@ -93,6 +95,7 @@ func (m *Sum) count(r *Result) {
 	m.expected[r.Expected]++
 	m.addFailed(r)
 	m.addTimes(r)
+	m.addWarnings(r)
 	m.lost = m.lost.joined(r.LostVetoes)
 	classes := make([]int, len(m.classes))
 	for i, in := range m.sweep.inputs {

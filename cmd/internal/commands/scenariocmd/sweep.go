@@ -227,5 +227,6 @@ func summarize(e *console.Env, c *cli.Context, w *sweep.Sweep, shard sweep.Shard
 	if err := errors.Join(printSweep(e, c, w, shard, s), unwritten); err != nil {
 		return err
 	}
+	printFaultWarnings(e, s)
 	return sweepStatus(e, c, w, s)
 }

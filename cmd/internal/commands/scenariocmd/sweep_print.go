@@ -1,7 +1,9 @@
 package scenariocmd
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -15,6 +17,7 @@ import (
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/chart"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // printSweep prints the summary, and writes the page of --html. For a shard of one run, it prints that run instead,
@@ -28,10 +31,22 @@ func printSweep(e *console.Env, c *cli.Context, w *sweep.Sweep, shard sweep.Shar
 	if c.Bool("verbose") {
 		sections = append(sections, s.Report()...)
 	}
-	var text strings.Builder
-	return errors.Join(chart.Text(&text, e.Style(c), "", sections...),
+	var answer strings.Builder
+	return errors.Join(chart.Text(&answer, e.Style(c), "", sections...),
 		e.WriteFile(c.String("html"), func(to io.Writer) error { return chart.Page(to, s.Title(), s.Page()...) }),
-		e.Output(c, s, text.String()))
+		e.Output(c, s, answer.String()))
+}
+
+// printFaultWarnings repeats what parley run says about the faults that had no effect. A sweep of such runs proves little.
+func printFaultWarnings(e *console.Env, s *sweep.Summary) {
+	var all []report.Warning
+	for _, w := range s.FaultWarnings {
+		w.Text = fmt.Sprintf("in %d of %s, %s", w.Runs, text.Count(s.Played, "run"), w.Text)
+		all = append(all, w.Warning)
+	}
+	for _, alike := range groupWarnings(all, func(w report.Warning) string { return w.Cure }) {
+		printWarning(e, cmp.Or(s.ReplayFile, s.Scenario), alike...)
+	}
 }
 
 // printReplay prints the inputs of a run, and the report that parley run gives.
