@@ -26,8 +26,8 @@ const storedFindings = "testdata/findings.txt"
 // narrowWindows has the seeds in which only some lengths do harm, because of a policy or of the file's own faults.
 var narrowWindows = []int{6, 15, 26, 49, 85, 89, 95}
 
-// lastFlag matches the last field of a printed change, which only words a sentence and is not in the digest.
-var lastFlag = regexp.MustCompile(` (true|false)\}`)
+// lastFlags matches the last two fields of a printed change, which only rank and word it, and are not in the digest.
+var lastFlags = regexp.MustCompile(`( true| false){2}\}`)
 
 // troubledScenario gives a small scenario faults of its own, and perhaps a fallback.
 func troubledScenario(seed int) string {
@@ -68,7 +68,7 @@ func TestTheSavingsLoseNoFinding(t *testing.T) {
 		r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(text)), o))
 		for _, f := range r.Findings {
 			changes := strings.ReplaceAll(fmt.Sprint(f.Changes), " }", "}") // the digest omits an empty ReplacedBy
-			changes = lastFlag.ReplaceAllString(changes, "}")
+			changes = lastFlags.ReplaceAllString(changes, "}")
 			found += fmt.Sprintln(f.Kind, f.Capital, f.CutOff, f.From, f.For, f.UpTo, f.AlsoFor, changes)
 		}
 		digest := fnv.New64a()
