@@ -22,7 +22,7 @@ func (l *Places) unshared(edits []Edit) (*Places, error) {
 			return l, nil
 		}
 		text, err := l.spliced(changes)
-		if l = Locate("-", []byte(text)); err != nil || l.root == nil {
+		if l = l.relocated(text); err != nil || l.root == nil {
 			break
 		}
 	}
@@ -32,7 +32,7 @@ func (l *Places) unshared(edits []Edit) (*Places, error) {
 // unshare returns the next replacements that an edit needs, or none.
 func (l *Places) unshare(e *Edit) (changes []splice) {
 	changed := map[*syntax.Node]bool{}
-	n, own := l.root, syntax.Entry{}
+	parent, n, own := l.root, l.root, syntax.Entry{}
 	for depth, key := range e.Path {
 		changed[n] = true
 		i, isLast := n.Index(key), depth == len(e.Path)-1
@@ -44,13 +44,16 @@ func (l *Places) unshare(e *Edit) (changes []splice) {
 		switch {
 		case merges && depth > 0 && (x.Merged && !isLast || isLast && len(e.Values) == 0):
 			// A key from << can be overruled, but not be removed or changed in part.
+			if s, ok := l.replacedWithComments(parent, own, &Edit{Values: []string{n.YAML()}, KeepComments: true}); ok {
+				return []splice{s}
+			}
 			return []splice{l.copyAt(own.From, own.To, n, own.Pos == own.From)}
 		case x.Alias && !isLast:
 			return []splice{l.copyAt(x.From, x.To, x.Value, n.Kind == syntax.List)}
 		case isLast && !x.Alias && !x.Merged && !e.Before:
 			x.Value.Each(func(part *syntax.Node) { changed[part] = true })
 		}
-		n, own = x.Value, x
+		parent, n, own = n, x.Value, x
 	}
 	for _, a := range *l.all {
 		if changed[a.Value] {

@@ -40,7 +40,8 @@ type Edit struct {
 	// Key, if it is not "", replaces the key at Path. Values must then have its value.
 	Key string
 
-	// KeepComments says that the comments in a removed or replaced value stay, each on a line of its own.
+	// KeepComments says that the edit only writes the same in another form. So a comment stays even if its key
+	// or item goes, on a line of its own.
 	KeepComments bool
 }
 
@@ -51,8 +52,8 @@ type splice struct {
 }
 
 // Edited returns the text of the file after some edits. Everything else stays, also comments and line
-// ends, but the text is UTF-8 without a byte order mark: see [textfile.File.Encode]. Only
-// comments in or next to a removed or replaced value can be lost. There is an error if an edit
+// ends, but the text is UTF-8 without a byte order mark: see [textfile.File.Encode]. A
+// comment stays beside its key or item, and goes with it. There is an error if an edit
 // cannot be made, or if two edits overlap. A short form stays, if it can say what the edit says.
 // What the file implies is written out where the edit would otherwise change it.
 func (l *Places) Edited(edits ...Edit) (string, error) {
@@ -95,7 +96,7 @@ func (l *Places) edited(edits []Edit) (string, error) {
 		if err != nil {
 			return "", fmt.Errorf("%s: %w", strings.Join(e.Path, "."), err)
 		}
-		if all = append(all, s); e.KeepComments {
+		if all = append(all, s); e.KeepComments && (l.keepsLines || len(e.Values) == 0) {
 			all = append(all, l.commentsOf(s)...)
 		}
 	}
@@ -163,6 +164,9 @@ func (l *Places) splice(e *Edit, removed map[string]bool) (splice, error) {
 		return splice{at, at, key + ": " + e.Values[0] + l.newLine(at)}, nil
 	} else if n == 0 && strings.HasPrefix(strings.TrimLeft(l.text[at+1:], " \t\n"), "<<") {
 		return splice{at + 1, at + 1, key + ": " + e.Values[0] + ", "}, nil
+	} else if n == 0 && len(l.commentsIn(at, at+strings.IndexAny(l.text[at:], "}]"))) > 0 {
+		inBrackets := nestedYAML(e.Path[last:], e.Values)
+		return splice{at + 1, at + 1, inBrackets[1 : len(inBrackets)-1]}, nil
 	} else if n == 0 {
 		return splice{at, at + strings.IndexAny(l.text[at:], "}]") + 1, nestedYAML(e.Path[last:], e.Values)}, nil
 	}
@@ -181,6 +185,9 @@ func (l *Places) splice(e *Edit, removed map[string]bool) (splice, error) {
 	followed := i >= 0 && slices.ContainsFunc(parent.Entries[i+1:], func(x syntax.Entry) bool { // a key or an item after this one stays
 		return !removed[strings.Join(append(slices.Clone(e.Path[:last]), x.Key), "\x00")]
 	})
+	if s, ok := l.spliceAmongComments(parent, i, e, added, followed); ok {
+		return s, nil
+	}
 	switch {
 	case i < 0 && last == 0 && !flow: // a new part of the file stands at its end, after the last comments
 		at := end(n - 1)
@@ -216,6 +223,9 @@ func (l *Places) splice(e *Edit, removed map[string]bool) (splice, error) {
 			from = strings.LastIndexAny(l.text[:from], dashes)
 		}
 		return splice{from, len(l.text) - len(rest), ""}, nil
+	case i > 0 && !flow: // a comment that an empty line sets apart stays
+		before := strings.TrimRight(l.text[:max(end(i-1), l.lineStart(start(i)))], " \t\n")
+		return splice{max(end(i-1), len(before)), end(i), ""}, nil
 	case i > 0:
 		return splice{end(i - 1), end(i), ""}, nil
 	case parent.Kind == syntax.List:
@@ -223,8 +233,7 @@ func (l *Places) splice(e *Edit, removed map[string]bool) (splice, error) {
 	case flow:
 		return splice{start(0), end(0), ""}, nil
 	}
-	_, to := value(0)
-	return splice{start(0), to, "{}"}, nil
+	return splice{start(0), end(0), "{}"}, nil
 }
 
 // endOf returns where the text of an entry ends. Without brackets, a comment after an entry belongs to this entry.

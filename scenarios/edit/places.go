@@ -35,6 +35,13 @@ func Locate(file string, src []byte) *Places {
 	return places
 }
 
+// relocated returns the places of an edited text.
+func (l *Places) relocated(text string) *Places {
+	edited := Locate("", []byte(text))
+	edited.keepsLines = l.keepsLines
+	return edited
+}
+
 // At returns the position of the value at a path of keys. A number is an index in a list, from 0:
 // ("procedures", "plan", "stages", "0", "rule"). A value that is not a list counts as a list with
 // one item. If the path does not exist, At returns false, and the position of the last part of the

@@ -188,7 +188,7 @@ func (l *Places) editSentences(sentences *syntax.Node, edits []Edit) Edit {
 		pairs := syntax.NamesOf(all, func(s *setting) string { return spelling.WriteText(s.name) + ": " + s.value })
 		written = "{" + nestedYAML(nil, pairs) + "}"
 	}
-	return Edit{Path: edits[0].Path[:3], Values: []string{written}, Alone: edits[0].Alone, KeepComments: true}
+	return Edit{Path: edits[0].Path[:3], Values: []string{written}, Alone: edits[0].Alone}
 }
 
 // ruleAndVeto returns the edits that give a new rule to a stage with the key "veto", which is the
@@ -296,5 +296,5 @@ func (l *Places) editedAfterDeclaration(edits []Edit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return Locate("", []byte(text)).literal().Edited(edits...)
+	return l.relocated(text).literal().Edited(edits...)
 }

@@ -203,6 +203,7 @@ func planMeansTo(v syntax.Value) bool {
 // value of the key "consented" or "bound".
 func (p *Parser) planOfCondition(v, x syntax.Value, about planContext) string {
 	to, given := v.Get("to")
+	public := slices.DeleteFunc(slices.Clone(p.Scenario.Plans), func(x model.Plan) bool { return x.Working })
 	switch {
 	case planMeansTo(v) && given:
 		p.Reject(v.At("plan").AtKey(), `"plan" and "to" both specify the plan; remove one of them`)
@@ -212,6 +213,8 @@ func (p *Parser) planOfCondition(v, x syntax.Value, about planContext) string {
 		return p.planID(to)
 	case about == noPlan && len(p.Scenario.Plans) == 1:
 		return p.Scenario.Plans[0].ID
+	case about == noPlan && len(public) == 1: // so that a private draft can be added to the file
+		return public[0].ID
 	case about == noPlan && len(p.Scenario.Plans) == 0:
 		p.Reject(x.AtKey(), "this condition refers to a plan, but the scenario has no plans; add one, or remove the condition")
 	case about == noPlan:

@@ -124,11 +124,11 @@ func pathOf(step int, keys ...string) []string {
 // setKey returns the edit that gives a key of a step a value, or removes it if the value is "".
 func setKey(step int, key, value string) edit.Edit {
 	e := Set(value, pathOf(step, key)...)
-	e.Alone, e.KeepComments = false, true // what is shared is locked, and never copied
+	e.Alone = false // what is shared is locked, and never copied
 	return e
 }
 
-func removal(step int) edit.Edit { return edit.Edit{Path: pathOf(step), KeepComments: true} }
+func removal(step int) edit.Edit { return edit.Edit{Path: pathOf(step)} }
 
 func (s Steps) remove(step int, isAlone bool) (*Changed, error) {
 	gone := []int{step}

@@ -60,8 +60,9 @@ func (s Steps) namePlan(g Gesture) (*Changed, error) {
 	return s.changed(g.Step, Set(scenarios.WriteText(g.Title), "plans", step.Move.Plan, "title"))
 }
 
-// CopyOf writes a plan with the procedure of another and, if that lends them, with its terms and duration.
-func (s Steps) CopyOf(plan *model.Plan, title string) string {
+// CopyOf writes a plan with the procedure of another and, if that lends them, with its duration and the terms of
+// one of its versions.
+func (s Steps) CopyOf(plan *model.Plan, version []terms.Setting, title string) string {
 	keys, draft := []string{"title: " + scenarios.WriteText(title)}, plan.Draft
 	if len(s.Scenario.Charter.Procedures) > 1 {
 		keys = append(keys, "procedure: "+scenarios.WriteText(draft.Procedure))
@@ -70,7 +71,7 @@ func (s Steps) CopyOf(plan *model.Plan, title string) string {
 		return braced(keys)
 	}
 	var values []string
-	for _, x := range draft.Terms {
+	for _, x := range version {
 		values = append(values, s.termList([]string{x.Term})+": "+s.valueIn(plan.ID, x))
 	}
 	if values != nil {
@@ -99,9 +100,19 @@ func (s Steps) inherited(plan string, path ...string) edit.Written {
 	return written
 }
 
-// valueIn spells a term's value as a plan does.
+// valueIn spells a term's value as a plan does, or an amendment of it.
 func (s Steps) valueIn(plan string, x terms.Setting) string {
 	if x.Value.Kind == terms.KindFlag { // it can be a sentence in a list
+		return scenarios.WriteValue(x.Value)
+	}
+	isIt := func(y terms.Setting) bool { return y.Term == x.Term && y.Value.Equal(x.Value) }
+	for i, step := range s.Scenario.Script {
+		if m := step.Move; m != nil && m.Plan == plan && slices.ContainsFunc(m.Set, isIt) {
+			written, _ := s.Places.Written(pathOf(i, "set", x.Term)...)
+			return cmp.Or(written.YAML, scenarios.WriteValue(x.Value))
+		}
+	}
+	if !slices.ContainsFunc(s.Scenario.Plan(plan).Draft.Terms, isIt) { // a policy has amended it
 		return scenarios.WriteValue(x.Value)
 	}
 	return cmp.Or(s.inherited(plan, "terms", x.Term).YAML, scenarios.WriteValue(x.Value))

@@ -37,11 +37,7 @@ func (v Vote) Path(keys ...string) []string {
 	return append([]string{"procedures", v.Procedure, "stages", strconv.Itoa(v.Index)}, keys...)
 }
 
-func (v Vote) set(key, value string) edit.Edit {
-	e := Set(value, v.Path(key)...)
-	e.KeepComments = true
-	return e
-}
+func (v Vote) set(key, value string) edit.Edit { return Set(value, v.Path(key)...) }
 
 // VotesOn returns the stages of a plan, or none if there is no such plan.
 func (f *File) VotesOn(plan string) (all []Vote) {

@@ -86,7 +86,9 @@ func letBargain(ctx context.Context, q *question) (map[string]string, error) {
 	}
 	f, answer := q.file(), map[string]string{}
 	if needsCopy(end, q.Plan) {
-		answer["plan"], _ = addWorkingText(end, f, q.Plan, nil) // the plan was proposed, and no value is read
+		if answer["plan"], err = addWorkingText(end, f, q.Plan, saidText(end, q.Plan), nil); err != nil {
+			return nil, err
+		}
 	}
 	for _, p := range wouldBargain(q.s, q.Plan) {
 		switch path := []string{"capitals", p.Capital, "policy"}; {

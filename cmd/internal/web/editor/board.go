@@ -177,7 +177,7 @@ func (q *question) finish(ctx context.Context, b *board, end *recap.Conference) 
 		b.Working = &working{Note: "This private draft has not been proposed."}
 		if base := q.s.Plan(baseOf(q.file(), p.ID)); base != nil {
 			b.Working.Note = "A private draft based on " + end.Wording.Plan(base.ID) + "."
-			b.Working.Changed = differing(base.Draft.Terms, textOf(end, p.ID))
+			b.Working.Changed = differing(saidText(end, base.ID), textOf(end, p.ID))
 		}
 	}
 	return q.paperTabs(ctx, b)

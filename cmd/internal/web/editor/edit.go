@@ -22,8 +22,7 @@ import (
 
 // Change is one change of the file: a capital proposes a plan, a term gets another value, a party
 // gets a position, a machine or the line between two machines gets a fault, or somebody has filled in
-// a sheet of the form. Other values for a tabled paper go into a working text, or its title says that
-// it is changed.
+// a sheet of the form. Outside an exercise, other values always go into a private draft.
 type Change struct {
 	Propose bool `json:"propose"` // propose Plan or the first plan of the file, or a new one if the file has none
 	Draft   bool `json:"draft"`   // add a working text that is based on Plan, and propose it
@@ -35,6 +34,8 @@ type Change struct {
 	Value string `json:"value"` // the new value, as the file writes it
 
 	Set map[string]string `json:"set"` // instead of Term and Value: new values by the ids of their terms; "" leaves a term out
+
+	Version int `json:"version"` // the version of Plan that the page shows, from 1; 0: the last
 
 	Party    string `json:"party"`    // with Term and Value: the id of the capital whose position on this value changes
 	Position string `json:"position"` // "unknown", "accepts", "refuses", "needs" or "unsure"
@@ -52,14 +53,14 @@ type Change struct {
 
 // answerEdit makes the change that a question asks for. It returns the new text of the file under the key
 // "text" and, if the page should show another plan then, its id under "plan".
-func answerEdit(ctx context.Context, q *question, progress func(any)) (map[string]string, error) {
+func (e *Engine) answerEdit(ctx context.Context, q *question, progress func(any)) (map[string]string, error) {
 	c := q.Change
 	if c == nil {
 		return nil, errors.New(`missing key "change" in the "edit" request`)
 	}
 	var err error
 	f, plan := q.file(), ""
-	switch c.Plan = strings.TrimPrefix(c.Plan, paperTab); {
+	switch c.Plan, q.paper = strings.CutPrefix(c.Plan, paperTab); {
 	case c.Sheet != "":
 		err = changeForm(q.s, f, c)
 	case c.Propose:
@@ -67,7 +68,7 @@ func answerEdit(ctx context.Context, q *question, progress func(any)) (map[strin
 	case c.Fault != "":
 		addFault(q.s, f, c)
 	default:
-		f, plan, err = editPlan(ctx, q, progress)
+		f, plan, err = e.editPlan(ctx, q, progress)
 	}
 	edited := q.s
 	if err == nil && (f.text != q.Text || f.err != nil) {
@@ -82,14 +83,14 @@ func answerEdit(ctx context.Context, q *question, progress func(any)) (map[strin
 	if plan != "" && plan != c.Plan {
 		answer["plan"] = plan
 	}
-	if note := writtenOutNote(q.s, edited); note != "" {
+	if note := strings.TrimSpace(writtenOutNote(q.s, edited) + " " + f.note); note != "" {
 		answer["note"] = note
 	}
 	return answer, nil
 }
 
 // editPlan makes a change that depends on how a plan has fared. It also returns the plan to show.
-func editPlan(ctx context.Context, q *question, progress func(any)) (f *sourceFile, plan string, err error) {
+func (e *Engine) editPlan(ctx context.Context, q *question, progress func(any)) (f *sourceFile, plan string, err error) {
 	c := q.Change
 	if q.s.Plan(c.Plan) == nil {
 		return nil, "", fmt.Errorf("unknown plan %q", c.Plan)
@@ -104,7 +105,7 @@ func editPlan(ctx context.Context, q *question, progress func(any)) (f *sourceFi
 	}
 	switch {
 	case c.Draft:
-		plan, err = addDraft(end, f, c.Plan)
+		plan, err = e.addDraft(ctx, q, f, nil)
 	case c.Table:
 		err = table(end, f, c.Plan)
 	case c.Discard:
@@ -114,14 +115,14 @@ func editPlan(ctx context.Context, q *question, progress func(any)) (f *sourceFi
 	case c.File != "" && q.lesson != nil:
 		f.replace(c.File)
 	case c.File != "":
-		plan, err = takeFile(end, ctx, f, c.File, c.Plan)
+		plan, err = e.takeFile(ctx, end, f, c.File, c.Plan)
 	case q.lesson != nil:
 		f, err = q.pressInExercise(ctx, end, c.Plan, values)
 	default:
-		if len(q.Text) > longFile && !q.s.HasFaults() {
+		if len(q.Text) > longFile && !q.s.HasFaults() && c.Version == 0 {
 			foresee(end, ctx, c.Plan, values, progress)
 		}
-		plan, err = press(end, f, c.Plan, values)
+		plan, err = e.press(ctx, q, end, f, values)
 	}
 	return f, plan, err
 }
@@ -209,6 +210,30 @@ func readValue(s *model.Scenario, term, typed string) (string, error) {
 // setValues writes other values for terms of a plan where the file has them. No other plan changes:
 // one that is based on this plan keeps what it had.
 func setValues(c *recap.Conference, f *sourceFile, plan string, values map[string]string) error {
+	before := *f
+	if err := writeValues(c, f, plan, values); err != nil || before.has("terms") {
+		return err
+	}
+	if s, _ := f.parse(); !losesValues(&c.Scenario.Charter, &s.Charter) {
+		return nil
+	}
+	declared, err := before.places().Declared() // only this place had the old value
+	if err != nil {
+		return err
+	}
+	f.replace(declared)
+	return writeValues(c, f, plan, values)
+}
+
+// losesValues reports whether a term can no longer have one of its values.
+func losesValues(before, after *terms.Charter) bool {
+	return slices.ContainsFunc(before.Terms, func(old terms.Term) bool {
+		now := after.Term(old.ID)
+		return now != nil && slices.ContainsFunc(feasible.Values(&old, nil), func(v terms.Value) bool { return now.Fault(v) != "" })
+	})
+}
+
+func writeValues(c *recap.Conference, f *sourceFile, plan string, values map[string]string) error {
 	var heirs []string
 	for i := range c.Scenario.Plans {
 		if id := c.Scenario.Plans[i].ID; baseOf(f, id) == plan {

@@ -37,7 +37,8 @@
 // Removing a fault also removes a heal or restart that ends only this fault.
 //
 // In an exercise, a click on a value changes the plan itself if that is allowed, without creating a private draft.
-// Otherwise it adds an amendment if that is allowed, or does nothing. An exercise with faults opens on Run, at the
+// Otherwise it adds an amendment if that is allowed, or does nothing. A click on the first value takes that back.
+// An exercise with faults opens on Run, at the
 // moment that it asks about. Grading uses the file as it was when the student clicked Check. The exercise's brief.md
 // is rendered as Markdown, with HTML as plain text and images as links.
 package editor
@@ -230,29 +231,29 @@ func (e *Engine) Ask(ctx context.Context, name string, data json.RawMessage, pro
 	}
 	q.Plan, q.paper = strings.CutPrefix(q.Plan, paperTab)
 	ask := map[string]func() (any, error){
-		"stop":     func() (any, error) { return struct{}{}, nil },              // ends all other questions
-		"list":     func() (any, error) { return e.list() },                     // the examples and exercises
-		"quick":    func() (any, error) { return quick(ctx, q) },                // the mistakes in the file, or how the scenario ends without machines
-		"board":    func() (any, error) { return e.showBoard(ctx, q) },          // the same for one plan, as articles by parties, and whether they can agree
-		"compare":  func() (any, error) { return e.compare(ctx, q) },            // two drafts side by side
-		"counts":   func() (any, error) { return counts(ctx, q) },               // who can block a plan, and how many texts all would accept, in a few words
-		"values":   func() (any, error) { return previewValues(q.Lines), nil },  // how the form reads the values of a term
-		"open":     func() (any, error) { return open(q) },                      // a file as text, or the scenario that a spreadsheet means
-		"class":    func() (any, error) { return MayBeForClass(q.s), nil },      // whether to offer a role sheet
-		"readers":  func() (any, error) { return readers(q.s), nil },            // for whom a briefing can be written
-		"export":   func() (any, error) { return export(ctx, q) },               // a briefing or a spreadsheet
-		"exercise": func() (any, error) { return e.exercise(ctx, q, progress) }, // what a student does in an exercise
-		"tries":    func() (any, error) { return e.tries(ctx, q, progress) },    // how the vote would end with other values
-		"edit":     func() (any, error) { return answerEdit(ctx, q, progress) }, // the file after a change
-		"bargain":  func() (any, error) { return letBargain(ctx, q) },           // the file in which the capitals bargain
-		"form":     func() (any, error) { return showForm(q) },                  // the file as a form
-		"play":     func() (any, error) { return e.whatIf(ctx, q) },             // the run on nodes after a gesture, and the gestures that it allows
-		"encode":   func() (any, error) { return encode(q) },                    // the file with the line ends that it had
-		"format":   func() (any, error) { return withFormat(q) },                // the file with a "format" line
-		"run":      func() (any, error) { return e.run(ctx, q) },                // how the scenario ends on machines
-		"page":     func() (any, error) { return e.page(ctx, q) },               // the page that shows the run on machines, as an HTML file
-		"why":      func() (any, error) { return e.why(ctx, q, progress) },      // changes that would lead to another outcome
-		"analyze":  func() (any, error) { return analyze(ctx, q) },              // who can block the plan, and which texts all would accept
+		"stop":     func() (any, error) { return struct{}{}, nil },                // ends all other questions
+		"list":     func() (any, error) { return e.list() },                       // the examples and exercises
+		"quick":    func() (any, error) { return quick(ctx, q) },                  // the mistakes in the file, or how the scenario ends without machines
+		"board":    func() (any, error) { return e.showBoard(ctx, q) },            // the same for one plan, as articles by parties, and whether they can agree
+		"compare":  func() (any, error) { return e.compare(ctx, q) },              // two drafts side by side
+		"counts":   func() (any, error) { return counts(ctx, q) },                 // who can block a plan, and how many texts all would accept, in a few words
+		"values":   func() (any, error) { return previewValues(q.Lines), nil },    // how the form reads the values of a term
+		"open":     func() (any, error) { return open(q) },                        // a file as text, or the scenario that a spreadsheet means
+		"class":    func() (any, error) { return MayBeForClass(q.s), nil },        // whether to offer a role sheet
+		"readers":  func() (any, error) { return readers(q.s), nil },              // for whom a briefing can be written
+		"export":   func() (any, error) { return export(ctx, q) },                 // a briefing or a spreadsheet
+		"exercise": func() (any, error) { return e.exercise(ctx, q, progress) },   // what a student does in an exercise
+		"tries":    func() (any, error) { return e.tries(ctx, q, progress) },      // how the vote would end with other values
+		"edit":     func() (any, error) { return e.answerEdit(ctx, q, progress) }, // the file after a change
+		"bargain":  func() (any, error) { return letBargain(ctx, q) },             // the file in which the capitals bargain
+		"form":     func() (any, error) { return showForm(q) },                    // the file as a form
+		"play":     func() (any, error) { return e.whatIf(ctx, q) },               // the run on nodes after a gesture, and the gestures that it allows
+		"encode":   func() (any, error) { return encode(q) },                      // the file with the line ends that it had
+		"format":   func() (any, error) { return withFormat(q) },                  // the file with a "format" line
+		"run":      func() (any, error) { return e.run(ctx, q) },                  // how the scenario ends on machines
+		"page":     func() (any, error) { return e.page(ctx, q) },                 // the page that shows the run on machines, as an HTML file
+		"why":      func() (any, error) { return e.why(ctx, q, progress) },        // changes that would lead to another outcome
+		"analyze":  func() (any, error) { return analyze(ctx, q) },                // who can block the plan, and which texts all would accept
 
 		// The outcome for each position of a drag: as far as the fast model can say, or also from real runs.
 		"strip":         func() (any, error) { return e.strip(ctx, q, false, progress) },

@@ -163,7 +163,7 @@ func (e *Engine) survivesFaults(ctx context.Context, q *question, plan string, m
 	pressed := *q
 	if !m.InText {
 		pressed.Change = &Change{Plan: plan, Term: m.Term, Value: m.Value}
-		edited, err := answerEdit(ctx, &pressed, func(any) {})
+		edited, err := e.answerEdit(ctx, &pressed, func(any) {})
 		if err != nil {
 			return false
 		}

@@ -81,7 +81,8 @@ func (e *Engine) tries(ctx context.Context, q *question, progress func(any)) (*T
 		disputed = append(disputed, policy.Assess(q.s, id, now).Terms(now)...)
 	}
 	isScripted := func(id string) bool { return feasible.PartyOf(q.s, id).Policy == nil && answersInScript(end, id, plan) }
-	saysYesToAll := slices.ContainsFunc(asked(end, plan), isScripted) // so a run with another value shows nothing
+	keepsVotes := q.Typed || q.lesson != nil                                        // a private draft gets none
+	saysYesToAll := keepsVotes && slices.ContainsFunc(asked(end, plan), isScripted) // so a run with another value shows nothing
 	all.Marks = make([]Mark, len(changes))
 	for _, first := range []bool{true, false} {
 		for i, x := range changes {
@@ -158,7 +159,10 @@ func edited(c *recap.Conference, s *model.Scenario, plan string, settings []term
 func amendmentOf(c *recap.Conference, plan, term string) int {
 	for _, item := range slices.Backward(c.Timeline) {
 		m := item.Move
-		if item.Kind != sim.ItemMove || m.Plan != plan || m.Code != "" || m.Policy {
+		if item.Kind != sim.ItemMove || m.Plan != plan || m.Policy {
+			continue
+		}
+		if m.Code != "" && m.Code != terms.RefusedNoChange { // that amendment would override any other value
 			continue
 		}
 		if m.Verb == terms.VerbPropose {

@@ -4,14 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"math/rand/v2"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/parley-sim/parley/cmd/internal/web/editor"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/edit"
-	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
@@ -34,15 +32,13 @@ func TestMarkFollowsTheFile(t *testing.T) {
 			"rule: unanimous, window: 1d", "{at: 12d, propose: truce, by: north}", "✓ Both would accept."},
 		"a deadline": {"north: {policy: consent}, south: {policy: {replies_in: 3d, " + againstNATO + "}}",
 			"rule: unanimous, window: 2025-01-10", "{at: 2025-01-09, propose: truce, by: north}", "South would not vote."},
-		"a majority": {"north: , south: {policy: {replies_in: 2h, " + againstNATO + "}}, isle: {policy: {replies_in: 3h, " + againstNATO + "}}",
+		"a majority": {"north: {policy: consent}, south: {policy: {replies_in: 2h, " + againstNATO + "}}, isle: {policy: {replies_in: 3h, " + againstNATO + "}}",
 			"rule: {yes: 2}, window: 5d", proposal, "✓ No known objection. The plan would be adopted before any vote from Isle."},
-		"a scripted no": {"north: , south: {policy: {replies_in: 1d, " + againstNATO + "}}",
-			"rule: unanimous, window: 5d", proposal + ", {at: 1h, object: truce, by: south}", "South objects. Opposition from South is scripted, regardless of the terms."},
-		"a scripted yes": {"north: , south: {policy: {needs: [{monitor: un}]}}, isle: ",
-			"rule: unanimous, window: 5d", proposal + ", {at: 12h, consent: truce, by: isle}",
-			"? All three would accept. Consent from Isle is scripted, regardless of the terms."},
-		"a late answer":        {"north: , south: ", "rule: unanimous, window: 5d", proposal + ", {at: 6d, consent: truce, by: south}", "South consented too late."},
-		"no answer":            {"north: , south: ", "rule: unanimous, window: 5d", proposal, "South would not vote. No vote is scripted for South."},
+		"a scripted no": {"north: {policy: consent}, south: {policy: {replies_in: 1d, " + againstNATO + "}}",
+			"rule: unanimous, window: 5d", proposal + ", {at: 1h, object: truce, by: south}", "✓ No known objection. It would be adopted."},
+		"a scripted yes": {"north: {policy: consent}, south: {policy: {needs: [{monitor: un}]}}, isle: ",
+			"rule: unanimous, window: 5d", proposal + ", {at: 12h, consent: truce, by: isle}", "Isle would not vote. No vote is scripted for Isle."},
+		"a scripted proposer":  {"north: , south: {policy: consent}", "rule: unanimous, window: 5d", proposal, "North would not vote. No vote is scripted for North."},
 		"against the proposer": {"north: {policy: {red_lines: [{monitor: un}]}}, south: {policy: consent}", "rule: unanimous", proposal, "North would refuse."},
 	} {
 		if got := marks(t, monitor(c[0], c[1], c[2]))["monitor=un"]; got != c[3] {
@@ -105,9 +101,6 @@ func TestEveryMarkEqualsItsPress(t *testing.T) {
 				if faultless, isHedged := strings.CutPrefix(m["says"].(string), "Without the faults: "); isHedged {
 					m["says"], m["pass"] = faultless, m["pass"] == nil // a ✓ that the faults take away is null
 				}
-				if m["pass"] == nil && hasOnlyScriptedAnswers(before, plan.ID) { // so is one that rests on a scripted yes
-					m["pass"] = true
-				}
 				if err != nil || pass != m["pass"] || says != m["says"] || pass && !adopted {
 					t.Fatalf("%s, %s: the mark is %v, but the press gives %v, %q, adopted: %v (%v)\n%s", name, plan.ID, m, pass, says, adopted, err, edited)
 				} else if pass {
@@ -129,25 +122,17 @@ func TestPressChangesOneDraft(t *testing.T) {
 	} {
 		for _, plan := range []string{"x", "y", "z"} {
 			text := strings.Replace(talks, "  x: {terms: {zone: small, size: 500}}\n", plans, 1)
+			text = strings.Replace(text, "  "+plan+": {", "  "+plan+": {working: true, ", 1)
 			got := ask(t, newEngine(), "edit", object{"text": text, "change": object{"plan": plan, "set": object{"zone": "large"}}})
 			s, err := scenarios.Parse("-", edit.WithEarlierFormat([]byte(fmt.Sprint(got["text"]))))
 			if err != nil {
 				t.Fatalf("%s in\n%s%v", plan, plans, got)
 			}
 			for _, p := range s.Plans {
-				if large := p.Draft.Terms[1].Value.Choice == "large"; large != (p.ID == plan) {
+				if large := p.Draft.Terms[1].Value.Choice == "large"; large != (p.ID == cmp.Or[any](got["plan"], plan)) {
 					t.Errorf("after a press in %s, %s has %v\n%s", plan, p.ID, p.Draft.Terms, got["text"])
 				}
 			}
 		}
 	}
-}
-
-// hasOnlyScriptedAnswers reports whether a party without a policy answers a plan.
-func hasOnlyScriptedAnswers(s *model.Scenario, plan string) bool {
-	return slices.ContainsFunc(s.Parties, func(p model.Party) bool {
-		return p.Policy == nil && slices.ContainsFunc(s.Script, func(x model.Step) bool {
-			return x.Move != nil && x.Move.IsAnswer() && x.Move.Plan == plan && slices.Contains(x.By, p.Capital)
-		})
-	})
 }

@@ -90,22 +90,15 @@ script: [{at: 0h, propose: text, by: a}]
 	}
 }
 
-// TestEdit checks that a change writes one value, or one fault such as a cut line between two
+// TestEdit checks that a change writes one fault, such as a cut line between two
 // machines, and keeps the rest of the file.
 func TestEdit(t *testing.T) {
 	amended := talks + "  - {at: 12h, amend: x, by: c, set: {zone: large}} # better\n"
-	again := strings.Replace(amended, "# better", "# first\n  - {at: 13h, amend: x, by: c, set: {zone: none}}\n  - {at: 14h, amend: x, by: c, set: {zone: large}} # better", 1)
-	lapsed := strings.Replace(amended, "policy: {}", "policy: {otherwise: silence}", 1) + "  - {at: 6d, propose: x, by: c}\n"
 	for name, c := range map[string]struct {
 		text     string
 		change   object
 		old, new string
 	}{
-		"value":             {talks, object{"plan": "x", "term": "zone", "value": "none"}, "zone: small", "zone: none"},
-		"amended value":     {amended, object{"plan": "x", "term": "zone", "value": "none"}, "zone: large", "zone: none"},
-		"amended again":     {again, object{"plan": "x", "term": "zone", "value": "small"}, "zone: large}} # better", "zone: small}} # better"},
-		"proposed again":    {lapsed, object{"plan": "x", "term": "zone", "value": "none"}, "zone: small", "zone: none"},
-		"value not amended": {amended, object{"plan": "x", "term": "size", "value": "7"}, "size: 500", "size: 7"},
 		"cut link": {amended, object{"fault": "cut", "capitals": []string{"a", "b"}, "at": 90000},
 			"# better", "# better\n  - {at: 1d1h, cut: [a, b]}"},
 		"slow line": {talks, object{"fault": "slow", "capitals": []string{"a", "b"}},
@@ -113,7 +106,7 @@ func TestEdit(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := ask(t, newEngine(), "edit", object{"text": c.text, "change": c.change})
-			if want := strings.Replace(c.text, c.old, c.new, 1); strings.Replace(fmt.Sprint(got["text"]), `, title: "x, changed"`, "", 1) != want {
+			if want := strings.Replace(c.text, c.old, c.new, 1); fmt.Sprint(got["text"]) != want {
 				t.Errorf("got the error %v and the file\n%v\nwant\n%v", got["error"], got["text"], want)
 			}
 		})

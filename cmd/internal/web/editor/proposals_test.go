@@ -161,7 +161,7 @@ func TestApplyingASuggestedChange(t *testing.T) {
 		{isolate + "  - {at: day 3, isolate: isle}\n" + heal, isolate, "", "heal"},
 		{crash + heal, crash, "", "heal"}, // it ended nothing before, either
 		{"", "veto: truce", "consent: truce", "!title"},
-		{"", "guards: un", "guards: none", "truce, changed"},
+		{"", "guards: un", "guards: none", "based_on: truce, working: true, terms: {guards: none, zone: thin}"},
 	} {
 		text := head + c.faults
 		change := object{"plan": "truce", "file": strings.Replace(text, c.old, c.now, 1)}

@@ -2,13 +2,16 @@ package editor
 
 import (
 	"cmp"
+	"context"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/faultfile"
 	"github.com/parley-sim/parley/sim/report/wording"
 )
@@ -92,7 +95,7 @@ func declare(s *model.Scenario, f *sourceFile, g *faultfile.Gesture) bool {
 }
 
 // givePlan gives a proposal a plan that no other step proposes. If it has to add one to the file, it says so.
-func (q *question) givePlan(g *faultfile.Gesture) (note string, err error) {
+func (e *Engine) givePlan(ctx context.Context, q *question, g *faultfile.Gesture) (note string, err error) {
 	setsVerb := g.Do == faultfile.Add || g.Do == faultfile.Turn
 	if !setsVerb || g.Verb != string(terms.VerbPropose) || q.lesson != nil {
 		return "", nil
@@ -105,16 +108,43 @@ func (q *question) givePlan(g *faultfile.Gesture) (note string, err error) {
 	if g.Plan = steps.PlanToPropose(*g); g.Plan != "" || selected == nil {
 		return "", nil
 	}
-	f := q.file()
+	run, err := e.onNodes(ctx, q)
+	if err != nil {
+		return "", err
+	}
+	f, version := q.file(), textOf(replay(q.s, q.recordBefore(run.Report, *g)), selected.ID)
 	id, title := nextPlan(q.s, "Plan")
-	f.set(steps.CopyOf(selected, title), "plans", id)
+	f.set(steps.CopyOf(selected, version, title), "plans", id)
 	if _, err := f.parse(); err != nil {
 		return "", err
 	}
 	g.Plan, q.Text = id, f.text
 	q.read(q.readings)
-	if !steps.LendsTerms(selected) || len(selected.Draft.Terms) == 0 {
+	if !steps.LendsTerms(selected) || len(version) == 0 {
 		return title + " was created with no terms.", nil
 	}
 	return fmt.Sprintf("%s was created with the terms of “%s”.", title, wording.WordsIn(q.s).Title(selected.ID)), nil
+}
+
+// recordBefore returns what a run has recorded before the step that a gesture adds or turns.
+func (q *question) recordBefore(r *sim.Report, g faultfile.Gesture) []terms.Entry {
+	at, own := q.s.Start.Add(q.timeOf(&g)), (*sim.Played)(nil)
+	if g.Do == faultfile.Turn && g.Step >= 0 && g.Step < len(q.s.Script) {
+		step := &q.s.Script[g.Step]
+		isOfStep := func(item sim.Item) bool { return item.Kind == sim.ItemMove && item.Move.Pos == step.Pos }
+		if i := slices.IndexFunc(r.Timeline, isOfStep); i >= 0 {
+			at, own = r.Timeline[i].At, r.Timeline[i].Move
+		} else if step.At != nil {
+			at = q.s.Start.Add(step.At.Min)
+		} else { // its condition never holds
+			return r.Record
+		}
+	}
+	isLater := func(e terms.Entry) bool {
+		return e.Move.Time > at || own != nil && e.Move.Capital == own.Capital && e.Move.Number == own.Number
+	}
+	if i := slices.IndexFunc(r.Record, isLater); i >= 0 {
+		return r.Record[:i]
+	}
+	return r.Record
 }

@@ -114,7 +114,10 @@ func TestAGestureChangesOnlyTheLinesOfWhatItEdits(t *testing.T) {
 			writtenOut = plansToWriteOut(passages, edited)
 		}
 		rest := after
-		for _, p := range passages {
+		for n, p := range passages {
+			if isAboveIt := n+1 < len(passages) && passages[n+1] == edited && p.rounds == 0; isAboveIt && gesture["do"] == "remove" && edited.rounds == 1 {
+				continue
+			}
 			losesItsPlan := strings.Contains(p.text, "propose:") && slices.Contains(writtenOut, p.topic)
 			if p == edited || isProposal && p.topic == edited.topic || losesItsPlan {
 				continue

@@ -16,7 +16,7 @@ func TestThePageKeepsAShortFileShort(t *testing.T) {
 		change object
 		want   string
 	}{
-		{scenarios.Starter, object{"set": object{"buffer": "20KM"}}, "set: {buffer: 20 km"},
+		{scenarios.Starter, object{"set": object{"buffer": "20KM"}}, "working: true, terms: {buffer: 20 km}"},
 		{old, object{"set": object{"buffer": "15"}}, "buffer: 15 km"},
 		{old, object{"set": object{"monitors": "None"}}, "monitors: None"},
 		{sentences, object{"set": object{"no-drones": "false"}}, "drones: false"},

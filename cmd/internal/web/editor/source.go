@@ -118,7 +118,8 @@ type sourceFile struct {
 	lines    []string            // see split
 	places   func() *edit.Places // finds the line and the column of each value
 	readings *readings
-	err      error // why the last impossible change was not made; nil if all changes were made
+	err      error  // why the last impossible change was not made; nil if all changes were made
+	note     string // what the user should know about the changes
 }
 
 // split returns the lines of the file.

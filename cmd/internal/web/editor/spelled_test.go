@@ -14,7 +14,7 @@ terms: {troops: {quantity: 0..10000}}
 procedures: {signing: {stages: [{rule: unanimous}]}}
 plans:
   truce: {terms: &t {troops: 1000}}
-  peace: {terms: *t}
+  peace: {working: true, terms: *t}
 script: [{at: 0h, propose: truce, by: north}]
 `
 	for typed, want := range map[string]string{"4 000": "4000", "4k": "4000", "4.000": "4.000"} {

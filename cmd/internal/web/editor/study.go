@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -71,6 +73,8 @@ func (q *question) pressInExercise(ctx context.Context, end *recap.Conference, p
 	f := q.file()
 	if err := setValues(end, f, plan, values); err != nil {
 		return nil, err
+	} else if restored := q.takenBack(ctx, end, plan, values); restored != nil {
+		return restored, nil
 	} else if q.allows(f.text) {
 		return f, nil
 	}
@@ -91,6 +95,50 @@ func (q *question) pressInExercise(ctx context.Context, end *recap.Conference, p
 		}
 	}
 	return nil, q.notAllowed()
+}
+
+// takenBack returns the file without the student's own change of a term, if a press gives it the value that it had
+// at the start. Otherwise it returns nil.
+func (q *question) takenBack(ctx context.Context, end *recap.Conference, plan string, values map[string]string) *sourceFile {
+	start := &question{Text: string(q.lesson.Files[q.lesson.Edit])}
+	if start.read(q.readings); start.s == nil || start.s.Plan(plan) == nil || len(values) != 1 {
+		return nil
+	}
+	first, err := start.end(ctx)
+	if err != nil || !has(first, plan, values) {
+		return nil
+	}
+	f, term := q.file(), slices.Collect(maps.Keys(values))[0]
+	path := pathOf(end, plan, term)
+	spelled, wasThere := start.file().places().Written(path...)
+	switch i := amendmentOf(end, plan, term); {
+	case wasThere && slices.Equal(path, pathOf(first, plan, term)):
+		f.set(spelled.YAML, path...)
+	case i < 0 || len(q.s.Script[i].Move.Set) > 1:
+		f.remove(path...)
+	case len(q.s.Script[i].Move.Drop) > 0:
+		f.remove(path[:3]...)
+	default:
+		f.remove(path[:2]...)
+	}
+	f.undeclare(start)
+	if now, err := f.play(ctx); err != nil || !has(now, plan, values) || !q.allows(f.text) {
+		return nil
+	}
+	return f
+}
+
+// undeclare removes the key "terms" that [setValues] has added to an earlier file, if the file again implies the same.
+func (f *sourceFile) undeclare(earlier *question) {
+	if earlier.file().has("terms") || !f.has("terms") {
+		return
+	}
+	short := *f
+	short.remove("terms")
+	declared, _ := f.parse()
+	if s, err := short.parse(); err == nil && declared != nil && reflect.DeepEqual(s.Charter, declared.Charter) {
+		*f = short
+	}
 }
 
 // has reports whether a plan ends with some values.

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"testing/fstest"
 	"time"
 
 	"github.com/parley-sim/parley/cmd/internal/teaching/lesson"
@@ -65,16 +64,7 @@ func TestPressIsAllowed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const start = "scenario: talks\ncapitals: {chair: {role: mediator}, east: {policy: {red_lines: [{quota: low}]}}, west: {policy: consent}}\n" +
-		"terms: {quota: {choice: [low, high]}, boats: {flag: true}}\nprocedures: {talks: {stages: [{members: [east, west], rule: unanimous, window: 10d}]}}\n" +
-		"plans: {deal: {terms: {quota: low, boats: true}}}\nscript:\n  - {at: 0h, propose: deal, by: chair}\n"
-	own, err := exercises.Load("mine", fstest.MapFS{"brief.md": {Data: []byte("Amend it.")}, "notes.md": {}, "start/talks.yaml": {Data: []byte(start)},
-		"solution/talks.yaml": {Data: []byte(start + "  - {at: 3d, amend: deal, set: {quota: high}, by: chair}\n")},
-		"lesson.yaml": {Data: []byte(`{title: A quota, edit: talks.yaml, change: one amendment, parts: [script], steps: [{do: amend, by: chair, most: 1}],
-			questions: [{id: n, ask: "How many accept?", answer: 1, points: 1, why: Only West.}], checks: [{id: a, text: Both accept, points: 1, expect: [{plan: deal, outcome: adopted}]}]}`)}})
-	if err != nil {
-		t.Fatal(err)
-	}
+	own := amendingExercise(t)
 	pressed, fixed := map[int]int{}, 0
 	for _, l := range append(all, own) {
 		e, w, text := newEngine(), lesson.NewWork(l, time.Time{}), string(l.Files[l.Edit])

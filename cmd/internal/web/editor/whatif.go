@@ -78,7 +78,7 @@ func (e *Engine) whatIf(ctx context.Context, q *question) (*whatIf, error) {
 	defer e.gestures.Add(-1)
 	answer := &whatIf{IsTask: q.lesson != nil}
 	if q.Gesture != nil {
-		if err := q.makeGesture(answer); err != nil {
+		if err := e.makeGesture(ctx, q, answer); err != nil {
 			return nil, errors.New(refusalOf(err))
 		}
 	}
@@ -103,13 +103,13 @@ func (e *Engine) whatIf(ctx context.Context, q *question) (*whatIf, error) {
 }
 
 // makeGesture gives the question the text after its gesture.
-func (q *question) makeGesture(answer *whatIf) error {
+func (e *Engine) makeGesture(ctx context.Context, q *question, answer *whatIf) error {
 	g, before := q.gesture(), q.s
 	room, err := q.makeRoom(&g)
 	if err != nil {
 		return err
 	}
-	newPlan, err := q.givePlan(&g)
+	newPlan, err := e.givePlan(ctx, q, &g)
 	if err != nil {
 		return err
 	}

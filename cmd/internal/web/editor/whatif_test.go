@@ -263,6 +263,9 @@ var commentOrAnchor = regexp.MustCompile(`(?m)(^|\s)#.*$|&\w+`)
 func wrongChange(t *testing.T, before, after string, g object, step int) string {
 	t.Helper()
 	for _, kept := range commentOrAnchor.FindAllString(before, -1) {
+		if canLoseItsItem := g["do"] == "remove" || g["do"] == "turn" || g["do"] == "member"; canLoseItsItem && kept[0] != '&' {
+			continue // see TestEditsKeepEveryComment
+		}
 		if kept = strings.TrimSpace(kept); strings.Count(after, kept) < strings.Count(before, kept) {
 			return kept + " is lost"
 		}
@@ -317,7 +320,7 @@ func wrongChange(t *testing.T, before, after string, g object, step int) string 
 	head, _, _ := strings.Cut(before, "\nscript:")
 	_, tail, _ := strings.Cut(before, "\nexpect:")
 	keepsTail := strings.HasSuffix(after, tail)
-	if isRewritten { // the plans and the format can follow the expectations
+	if isRewritten || hasNewPlan { // the plans and the format can follow the expectations
 		expectations, _, _ := strings.Cut(tail, "\nplans:")
 		keepsTail = strings.Contains(after, expectations)
 	}
@@ -350,6 +353,20 @@ func wrongChangeOfVote(a, b *model.Scenario, action any) string {
 		return "more than one key of one vote has changed"
 	}
 	return ""
+}
+
+// This file gets its key "plans" with the first new plan, below its expectations.
+func TestNewPlansChangeNothingElse(t *testing.T) {
+	e, text := newEngine(), library(t, "steady-load")
+	for range 2 {
+		g := object{"do": "add", "verb": "propose", "plan": "aid-2", "step": 0, "capital": "north"}
+		answer := ask(t, e, "play", object{"text": text, "gesture": g, "preview": true})
+		after := answer["text"].(string)
+		if wrong := wrongChange(t, text, after, g, int(answer["step"].(float64))); wrong != "" {
+			t.Fatalf("%s:\n%s", wrong, after)
+		}
+		text = after
+	}
 }
 
 // TestForms gives for each gesture all that it changes, as pairs of old and new words.
@@ -406,7 +423,7 @@ func TestGestures(t *testing.T) {
 	}{
 		{"comments", object{"do": "end", "step": 2, "at": 4 * day}, "for: 4d} # four", "for: 2d} # four"},
 		{"comments", object{"do": "start", "step": 2, "at": day}, "2d, isolate: south, for: 4d", "1d, isolate: south, for: 5d"},
-		{"comments", object{"do": "remove", "step": 3}, "- {at: 3d, veto: truce, by: south} # the", "# the"},
+		{"comments", object{"do": "remove", "step": 3}, "  - {at: 3d, veto: truce, by: south} # the last step\n", ""},
 		{"comments", object{"do": "turn", "step": 2, "verb": "cut", "other": "east"}, "isolate: south", "cut: [south, east]"},
 		{"block", object{"do": "move", "step": 3, "at": 4 * day}, "- at: 6d", "- at: 4d"},
 		{"dates", object{"do": "move", "step": 4, "at": 3 * day}, "2025-03-10,", "2025-03-06 09:00,"},

@@ -45,8 +45,7 @@ func papers(t *testing.T, e *editor.Engine, text string) map[string]string {
 	return all
 }
 
-// TestPaperNeverChanges does what the page offers, in a random order. A paper keeps its values, or
-// its title says that it is changed.
+// TestPaperNeverChanges does what the page offers, in a random order. A paper keeps its values.
 func TestPaperNeverChanges(t *testing.T) {
 	if testing.Short() {
 		t.Skip("NOT RUN with -short: it plays many runs")
@@ -84,7 +83,7 @@ func TestPaperNeverChanges(t *testing.T) {
 			done[fmt.Sprint(what, got["plan"] != nil)]++
 			now := papers(t, e, text)
 			for title, values := range tabled {
-				if _, marked := now[title+", changed"]; !marked && now[title] != values && !strings.HasSuffix(title, ", changed") {
+				if now[title] != values {
 					t.Fatalf("seed %d, after %s of %v: %q had %s, and has %s\n%s", seed, what, change, title, values, now[title], text)
 				}
 			}
@@ -121,11 +120,6 @@ func TestWorkingText(t *testing.T) {
 	}
 	if tabled, _ := change(text, object{"plan": plan, "table": true}); tabled != strings.Replace(text, " working: true,", "", 1) {
 		t.Errorf("after “Propose”, the file is\n%s", tabled)
-	}
-	answered, _ := change(talks, object{"plan": "x", "set": object{"zone": "none"}})
-	answered, plan = change(answered, object{"plan": "x", "set": object{"zone": "large"}})
-	if want := `x: {terms: {zone: large, size: 500}, title: "x, changed"}`; plan != nil || !strings.Contains(answered, want) {
-		t.Errorf("the script answers this plan, so want %s in\n%s", want, answered)
 	}
 }
 

@@ -20,7 +20,7 @@ export class Board {
   constructor(hooks) {
     this.hooks = hooks;
     this.top = new Top({ reveal: (term) => this.reveal(term), take: (set) => hooks.edit({ set }) });
-    this.matrix = new Matrix({ press: (term, value) => hooks.edit({ set: { [term]: value } }), position: hooks.edit });
+    this.matrix = new Matrix({ press: (term, value) => hooks.edit({ set: { [term]: value }, version: this.version }), position: hooks.edit });
     this.strip = h("nav.drafts", { "aria-label": "Drafts" });
     this.comparison = h("div");
     this.state = h("section.state");
@@ -36,6 +36,12 @@ export class Board {
     this.trial = null;
     this.ordered = false;
     this.frame = 0;
+  }
+
+  /** version is that of the plan on the screen, from 1; 0 for the last. */
+  get version() {
+    const shown = (this.data?.frames[this.frame]?.version ?? 0) + 1;
+    return shown < (this.data?.versions.length ?? 0) ? shown : 0;
   }
 
   /** reset forgets what the reader did with another file. */
@@ -138,7 +144,7 @@ export class Board {
     const glyph = (/** @type {string} */ text) => h("span", { "aria-hidden": "true" }, text);
     this.keepFocus(this.strip, () => put(this.strip, h("span.plans", {}, tabs.map((tab) => this.tab(tab)),
       rivals.length > 1 ? h("span.tab.both", { "data-current": Boolean(this.pair) }, h("button", { type: "button", "aria-current": this.pair && "true", "data-key": "compare", onclick: () => this.pair || this.toggleCompare() }, glyph("⇄"), h("b", {}, "Compare"))) : null,
-      proposed && !exercise ? button("add", [glyph("+"), h(tabs.length > 1 ? "span.sr" : "span.wide", {}, "Add a draft")], () => this.hooks.edit({ draft: true }), { title: "Add a draft" }) : null),
+      proposed && !exercise ? button("add", [glyph("+"), h(tabs.length > 1 ? "span.sr" : "span.wide", {}, "Add a draft")], () => this.hooks.edit({ draft: true, version: this.version }), { title: "Add a draft" }) : null),
     order ? h("span.order", {}, button("disputed", "Disputed first", () => this.order(false), { "aria-pressed": String(!this.ordered) }),
       button("ordered", order, () => this.order(true), { "aria-pressed": String(this.ordered) })) : null));
     const plans = this.strip.firstChild;

@@ -4,11 +4,12 @@ import { h, put } from "../../shared/dom.js";
 import { dialog } from "../../shared/dialog.js";
 import { pasted } from "./clipboard.js";
 import { choices } from "./dialogs.js";
+import { toldApart } from "./stored.js";
 
 export { pasted };
 
 /** @import {Ask} from "./types.js" */
-/** @typedef {{title: string, text: string, at?: number, original?: string}} Chosen */
+/** @typedef {{title: string, text: string, name?: string, at?: number, original?: string}} Chosen */
 /** @typedef {{name: string, heading: string, role: string, says: string, doubt: string}} Column */
 /** @typedef {{layout?: string, roles: string[], same: string[]}} Choices */
 /**
@@ -49,7 +50,7 @@ export async function receive(hooks, file, name) {
   /** @type {Opened} */
   const first = await read({ roles: [], same: [] });
   if (first.sheet) preview(hooks, name, first, read);
-  else hooks.open({ title: name, text: first.text ?? "", original: bytes });
+  else hooks.open({ title: name, name, text: first.text ?? "", original: bytes });
 }
 
 /**
@@ -108,7 +109,7 @@ function preview({ open, replace, onlyFile }, name, first, read) {
         merged ? h("p", {}, "The sheet matches the open scenario. ", kept) : null,
       onlyFile && text && !fits ? h("p", {}, `This page edits only ${onlyFile}, and the sheet does not match it. ${USE_IMPORT}`) : null,
       h("p.row", {}, merged ? button(".main", "Import into this scenario", ending(() => replace(merged))) : null,
-        text && !onlyFile ? button(fits ? "" : ".main", "Open as a new scenario", ending(() => open({ title: name, text }))) : null));
+        text && !onlyFile ? button(fits ? "" : ".main", "Open as a new scenario", ending(() => open({ title: name, name: name && name.replace(/(\.\w+)?$/, ".yaml"), text }))) : null));
     (body.querySelector(focus ? `select[name="${focus}"]` : ".main") ?? el.querySelector("button")).focus({ preventScroll: true });
   };
   show(first, "");
@@ -140,7 +141,7 @@ export function chooseFile(hooks) {
       h("span.sub", {}, "Use one row per value. Put an x in a draft’s column, and refuses, needs, " +
         "accepts or points in a party’s. Positions in words and for/against marks also work, with the parties in columns or rows.")),
     h("p.row", {}, h("button.btn", { type: "button", onclick: read }, "Import cells")), wrong,
-    hooks.recent.length ? [h("h3", {}, "Recent"), choices(hooks.recent.map((r) => ({ ...r, parties: when.format(r.at) })), (/** @type {Chosen} */ file) => {
+    hooks.recent.length ? [h("h3", {}, "Recent"), choices(hooks.recent.map((r) => ({ ...r, sentence: toldApart(r, hooks.recent), parties: when.format(r.at) })), (/** @type {Chosen} */ file) => {
       el.close();
       hooks.open(file);
     }), h("p.row", {}, h("button.btn", { type: "button", onclick: () => (el.close(), hooks.forget()) }, "Forget a file …"))] : staysHere);

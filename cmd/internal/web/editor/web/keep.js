@@ -8,7 +8,7 @@
 const KEY = "parley.workbench";
 const VERSION = 2; // of what is stored; without a version, it is 1
 const MAX_UNCHANGED = 8; // recent files that nobody has changed; the others stay until they are forgotten
-const NO_FILE = { id: "", title: "", text: "", from: "", board: null, exercise: "", original: "" };
+const NO_FILE = { id: "", title: "", text: "", from: "", board: null, exercise: "", original: "", name: "" };
 
 export class Kept {
   /** id names the open file in this tab, so that its versions replace each other. seen has the work
@@ -200,7 +200,7 @@ export class Kept {
   leave(file) {
     this.change((all) => {
       if (all.text === this.text) Object.assign(all, NO_FILE);
-      if (file) add(all, { id: this.id, title: file.title, text: file.text, unchanged: file.text === file.from });
+      if (file) add(all, { id: this.id, title: file.title, name: file.name, text: file.text, unchanged: file.text === file.from });
     });
     Object.assign(this, { id: newID(), text: "", opened: true });
   }
@@ -248,8 +248,8 @@ function putFirst(all, next) {
 
 /** setAside adds the stored file to the recent ones. An exercise has its own place. */
 function setAside(all) {
-  const { id, title, board, text, from, at, exercise } = all;
-  if (text && !exercise) add(all, { id, title: title || board?.title || "A file", text, at, unchanged: text === from });
+  const { id, title, name, board, text, from, at, exercise } = all;
+  if (text && !exercise) add(all, { id, title: title || board?.title || "A file", name, text, at, unchanged: text === from });
 }
 
 function add(all, file) {

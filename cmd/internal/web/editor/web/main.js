@@ -53,7 +53,7 @@ class Workbench {
     const text = local ? opening.text : this.kept.text || opening.text;
     this.make(text);
     this.openFile = local ? new OpenFile(this.editor.text)
-      : new OpenFile(this.kept.text ? this.kept.from : opening.text, this.kept.read().original);
+      : new OpenFile(this.kept.text ? this.kept.from : opening.text, this.kept.read().original, this.kept.read().name);
     this.build();
     if (!local && !location.hash && this.kept.isEmpty) this.greeting.open();
     const onchange = () => afterPress(() => this.showState());
@@ -490,20 +490,20 @@ class Workbench {
   }
 
   /** open shows another file and, if it belongs to an exercise, the exercise. */
-  open({ title, text, original, view }, from = text, exercise = null) {
+  open({ title, text, original, name, view }, from = text, exercise = null) {
     if (this.opening.file) return dialogs.onlyOneFile(this.opening.file); // each text is saved to that file
     const inExercise = this.kept.exercises[this.kept.exercise]; // it has its own place
     this.before = inExercise ? null : { ...this.file, parties: "The previously open file" };
     this.kept.leave(inExercise ? null : this.file);
-    this.replaceFile({ title, text, original, view }, from, exercise);
+    this.replaceFile({ title, text, original, name, view }, from, exercise);
   }
 
-  /** original has the bytes of a file from the disk, as base64. Without view, the file decides on which tab it opens. */
-  replaceFile({ title, text, original, view }, from, exercise) {
+  /** original has the bytes of a file from the disk, as base64, and name its name. Without view, the file decides on which tab it opens. */
+  replaceFile({ title, text, original, name, view }, from, exercise) {
     this.greeting.close();
     this.exercise.show(exercise);
     this.panes.show(exercise ? "Task" : this.panes.now === "Task" ? "File" : this.panes.now);
-    this.openFile = new OpenFile(from, original);
+    this.openFile = new OpenFile(from, original, name);
     this.whatIf.clear();
     this.whatIf.moment = exercise?.moment;
     this.views.showView(view);
@@ -626,7 +626,7 @@ class Workbench {
   }
 
   get file() {
-    return { title: this.title.title, text: this.editor.text, from: this.openFile.from, original: this.openFile.original };
+    return { title: this.title.title, text: this.editor.text, from: this.openFile.from, original: this.openFile.original, name: this.openFile.name };
   }
 
   /** forget offers to remove files from the browser. The example that the page opens with replaces the open one. */
@@ -678,7 +678,7 @@ class Workbench {
   }
 
   get fileName() {
-    return this.opening.file ?? `${/^scenario:\s*([\w-]+)/m.exec(this.editor.text)?.[1] ?? "scenario"}.yaml`;
+    return this.opening.file || this.openFile.name || `${/^scenario:\s*([\w-]+)/m.exec(this.editor.text)?.[1] ?? "scenario"}.yaml`;
   }
 
   // The title, saving and keys.

@@ -95,3 +95,36 @@ func TestAPasteIntoTheYAMLIsHandledOnce(t *testing.T) {
 		t.Error("the page also opens the pasted text as a file")
 	}
 }
+
+func TestAnOpenedFileKeepsItsName(t *testing.T) {
+	p := openWithoutFile(t, 1440, 900)
+	scenario := func(capital string) string {
+		return `"format: 2\ncapitals: [fal, ` + capital + `]\nscript: [{at: day 1, propose: lull, by: fal}]\n"`
+	}
+	const ctrlO = `document.body.dispatchEvent(new KeyboardEvent("keydown", {key: "o", ctrlKey: true, bubbles: true}));`
+	run := func(script, capital string) {
+		browser.Eval[int](p, `(() => {`+script+`; return 0})()`)
+		p.Await(`parley.workbench.editor.text.includes("` + capital + `") && document.title.startsWith("untitled")`)
+	}
+	run(ctrlO+`const chosen = new DataTransfer(), input = document.querySelector("dialog [type=file]");
+		chosen.items.add(new File([`+scenario("gorse")+`], "Round 2.yml"));
+		input.files = chosen.files;
+		input.dispatchEvent(new Event("change"));`, "gorse")
+	for _, capital := range []string{"heath", "ivy", "juniper"} {
+		run(pasteOf(scenario(capital)), capital)
+	}
+	if got := browser.Eval[string](p, `parley.workbench.fileName`); got != "scenario.yaml" {
+		t.Errorf("a pasted scenario is saved as %s", got)
+	}
+	browser.Eval[int](p, `(() => {`+ctrlO+`return 0})()`)
+	recent := browser.Eval[string](p, `document.querySelector("dialog .choices").textContent`)
+	for _, want := range []string{"Round 2.yml", "[fal, heath]", "[fal, ivy]"} {
+		if !strings.Contains(recent, want) {
+			t.Errorf("Recent lacks %q: %s", want, recent)
+		}
+	}
+	run(`[...document.querySelectorAll("dialog .choice")].find((b) => b.textContent.includes("Round 2")).click()`, "gorse")
+	if got := browser.Eval[string](p, `parley.workbench.fileName`); got != "Round 2.yml" {
+		t.Errorf("the opened file is saved as %s", got)
+	}
+}

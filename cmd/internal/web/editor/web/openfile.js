@@ -9,6 +9,7 @@
 export class OpenFile {
   #from;
   #original;
+  #name;
   /** @type {string | null} */
   #plan = null;
   /** @type {Answer | null} */
@@ -23,9 +24,10 @@ export class OpenFile {
   #folded = false;
 
   /** @param {string} from */
-  constructor(from, original = "") {
+  constructor(from, original = "", name = "") {
     this.#from = from;
     this.#original = original;
+    this.#name = name;
   }
 
   /** from is the text before the reader's first change. */
@@ -36,6 +38,11 @@ export class OpenFile {
   /** original has the bytes of a file from the disk, as base64. */
   get original() {
     return this.#original;
+  }
+
+  /** name is that of the file on the disk, or "" if it does not come from there. */
+  get name() {
+    return this.#name;
   }
 
   /** plan is the one that the board shows. */

@@ -94,3 +94,16 @@ func TestTheCheatSheetIsShownWithTheText(t *testing.T) {
 	}
 	p.MustBeAccessible("the cheat sheet")
 }
+
+func TestAClickStartsFromTheVersionOnTheScreen(t *testing.T) {
+	p, _ := openRun(t, strings.NewReplacer("cedar: {}", "cedar: {policy: consent}", "  - {at: day 4", "  - {at: day 4, amend: pact, set: {watchers: none}, by: cedar}\n  - {at: day 4").Replace(pact(t)))
+	press(p, "Terms")
+	p.Await(`document.querySelector("[data-term=zone] .now")?.checkVisibility()`)
+	browser.Eval[int](p, `(parley.workbench.player.go(0), 0)`)
+	p.Await(`parley.workbench.board.version === 1`)
+	click(p, "[data-term=watchers] .opt:not(.now)")
+	p.Await(`document.querySelector(".tab.working[data-current]") !== null`)
+	if got := browser.Eval[string](p, `parley.workbench.editor.text`); !strings.Contains(got, "working: true, terms: {watchers: none}}") {
+		t.Errorf("want a draft with the zone of version 1, got\n%s", got)
+	}
+}

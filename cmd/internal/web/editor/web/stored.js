@@ -3,9 +3,26 @@
 import { h, put } from "../../shared/dom.js";
 import { dialog } from "../../shared/dialog.js";
 
-/** @typedef {{title: string, text?: string, at?: number, owner?: string}} Stored */
+/** @typedef {{title: string, name?: string, text?: string, at?: number, owner?: string}} Stored */
 
 const WHEN = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "short" });
+
+const LONGEST_LINE = 100;
+
+/**
+ * toldApart returns the name of a file and, if others look the same, the first of its lines that the fewest of them have.
+ * @param {Stored} file
+ * @param {Stored[]} all
+ */
+export function toldApart(file, all) {
+  const { title, name = "", text } = file;
+  const linesOf = (/** @type {Stored} */ one) => (one.text ?? "").split("\n").map((line) => line.trim()).filter(Boolean);
+  const alike = all.filter((other) => other !== file && other.title === title && (other.name ?? "") === name).map((other) => new Set(linesOf(other)));
+  if (!text || !alike.length) return name;
+  const sharers = (/** @type {string} */ line) => alike.filter((lines) => lines.has(line)).length;
+  const rarest = linesOf(file).reduce((best, line) => (sharers(line) < sharers(best) ? line : best), linesOf(file)[0] ?? "");
+  return [name, rarest.length > LONGEST_LINE ? `${rarest.slice(0, LONGEST_LINE)} …` : rarest].filter(Boolean).join(" · ");
+}
 
 /** @param {Stored} file */
 function noteOn({ at, owner }) {
@@ -30,7 +47,7 @@ export function forgetFiles(list, forget) {
   const draw = () => {
     const files = list();
     put(rows, files.length ? h("ul.stored", {}, files.map((file) => h("li", {},
-      h("span", {}, h("b", {}, h("bdi", {}, file.title)), h("span.sub", {}, noteOn(file))), button("Forget", file.title, [file]))))
+      h("span", {}, h("b", {}, h("bdi", {}, file.title)), h("span.sub", {}, [toldApart(file, files), noteOn(file)].filter(Boolean).join(" · "))), button("Forget", file.title, [file]))))
       : h("p", {}, "No files are stored in this browser."),
     files.length > 1 ? h("p.row", {}, button("Forget all", `${files.length} files`, files)) : null);
   };
