@@ -143,7 +143,7 @@ func testMoment(t *testing.T, address string) {
 		await workbench.exercise.do("predict");
 		return 0;
 	})()`)
-	p.Await(`document.querySelector(".machine-event")?.textContent === "Nodes restarted: Paris."`)
+	p.Await(`document.querySelector(".machine-event")?.textContent === "Repair: Paris's node restarts."`)
 	browser.Eval[int](p, `(parley.workbench.editor.replace(parley.workbench.editor.text.replace("crash: [paris, london]", "crash: [paris, warsaw]")), 0)`)
 	p.Await(`document.querySelector(".clock").textContent.endsWith("the end")`)
 }

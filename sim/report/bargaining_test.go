@@ -2,6 +2,7 @@ package report_test
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 
@@ -77,12 +78,11 @@ func TestBargainingForAParty(t *testing.T) {
 	}
 }
 
-func TestBargainingAsAStory(t *testing.T) {
-	var story []string
-	for _, step := range report.StepsTogether(reporttest.PlayDirect(t, "testdata/bargained.yaml")) {
-		story = append(story, step.Paragraph())
-	}
-	if all := strings.Join(story, "\n"); strings.Count(all, " amends ") != 1 || !strings.Contains(all, "Bargaining over") || !strings.Contains(all, "ADOPTED") {
-		t.Errorf("got the story\n%s\nwant one step for the bargaining, and the last version in full", all)
+func TestOnlyBargainedVersionsAreMidBargain(t *testing.T) {
+	for name, want := range map[string]bool{"six-in-the-valley": true, "one-month-truce": false} {
+		captions := report.Captions(reporttest.PlayDirect(t, name))
+		if got := slices.ContainsFunc(captions, func(x report.Caption) bool { return x.IsMidBargain }); got != want {
+			t.Errorf("%s has moves in the middle of a bargain: %t", name, got)
+		}
 	}
 }

@@ -40,9 +40,9 @@ func TestNobodyIsBlamedWrongly(t *testing.T) {
 		want, not []string
 	}{
 		{"a crash turns a no into a deal", talks(objects, silence, "{at: 3h, crash: south}", adopted),
-			[]string{"South could no longer vote", "Nodes crashed: South"}, []string{"consent of North and South"}},
+			[]string{"South could no longer vote", "South's node crashes"}, []string{"consent of North and South"}},
 		{"a program hears too late", talks(objects, silence, "{at: 0h, isolate: south}, {at: 4d12h, heal: everything}", adopted),
-			[]string{"South heard about the vote late", "Nodes isolated: South"}, []string{"consent of North and South"}},
+			[]string{"South heard about the vote late", "South's node is isolated"}, []string{"consent of North and South"}},
 		{"a program never hears", talks(objects, "", "{at: 0h, isolate: south}", adopted),
 			[]string{"South did not hear about the vote in time"}, []string{"has not consented"}},
 		{"a policy never hears", talks("policy: consent", "", "{at: 0h, isolate: south}", lapsed),
@@ -86,7 +86,7 @@ func TestCausesOfAnEarlierTime(t *testing.T) {
 	for _, c := range []struct{ script, expect, want, not string }{
 		{"{at: 4d, veto: truce, by: south}", "{plan: truce, outcome: adopted, at: 2d}", "South has not consented", "vetoes"},
 		{"{at: 3h, consent: truce, by: south}, {at: 1d, denounce: truce, by: north}, {at: 2d, do: meet, by: south}",
-			"{plan: truce, agreement: in-force, at: 9d}", "North quit", "Refused"},
+			"{plan: truce, agreement: in-force, at: 9d}", "North quit", "REFUSED"},
 	} {
 		all, _ := outputs(t, reporttest.PlayOnMachines(t, talks("", "", c.script, c.expect)))
 		for form, got := range all {
@@ -107,11 +107,11 @@ func TestWhatAFaultDecided(t *testing.T) {
 		south, script, expect, want, not string
 		status                           sim.Status
 	}{
-		{"policy: {replies_in: 3h}", cut, "{plan: truce, outcome: lapsed, at: 1d}", "Nodes isolated: South", "has not consented", sim.StatusFailed},
+		{"policy: {replies_in: 3h}", cut, "{plan: truce, outcome: lapsed, at: 1d}", "South's node is isolated", "has not consented", sim.StatusFailed},
 		{"", quits + dark, "{plan: truce, agreement: in-force, at: 2d}", "North quit", "unknown because", sim.StatusFailed},
 		{"", quits + dark, "{plan: truce, agreement: in-force, at: 12d}", "North quit", "unknown because", sim.StatusFailed},
 		{"", "{at: 3h, crash: [north, isle]}, {at: 4h, consent: truce, by: south}", "{plan: truce, outcome: adopted, at: 2d}", "ended without a quorum", "has not consented", sim.StatusUnknown},
-		{"", quits + "{at: 2d, do: meet, by: south}", "{step: meet, is: done}", "Refused: South's statement", "Because of", sim.StatusFailed},
+		{"", quits + "{at: 2d, do: meet, by: south}", "{step: meet, is: done}", "South says that “meet” is done → REFUSED", "Because of", sim.StatusFailed},
 		{"policy: scripted", "{at: 3h, crash: south}", "{plan: truce, outcome: adopted}", "South could no longer vote", "Without the crash", sim.StatusFailed},
 	} {
 		run := reporttest.PlayOnMachines(t, talks(c.south, "", c.script, c.expect))
@@ -127,7 +127,7 @@ func TestWhatAFaultDecided(t *testing.T) {
 func TestAConsentThatWaitsSignsNothing(t *testing.T) {
 	const script = "{at: 3h, crash: isle}, {at: 4h, consent: truce, by: south}, {at: 5h, consent: truce, by: isle}"
 	got := reporttest.Story(t, reporttest.PlayOnMachines(t, talks("", "", script, "")), report.Options{})
-	if !strings.Contains(got, "Isle consents to") || strings.Contains(got, "joins") {
+	if !strings.Contains(got, "consent to v1 is queued") || strings.Contains(got, "joins") {
 		t.Errorf("got\n%s\nwant that Isle consents, and not that it signs", got)
 	}
 }
@@ -167,7 +167,7 @@ procedures: {talks: {stages: [{members: [north, south], rule: unanimous, window:
 plans: {truce: {}}
 script: [{at: 15d, propose: truce, by: isle}]
 `))
-	if want := "is put to North and South, with no time left to vote."; !strings.Contains(got, want) || strings.Contains(got, "until") {
+	if want := "→ no time is left to vote"; !strings.Contains(got, want) || strings.Contains(got, "until") {
 		t.Errorf("want %q, and no deadline, in:\n%s", want, got)
 	}
 }

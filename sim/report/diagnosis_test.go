@@ -63,9 +63,9 @@ plans: {pa: {terms: {watch: oa}}, pb: {terms: {watch: ob}}}
 }
 
 // technicalLines finds, in a full report, what it says of technical causes.
-var technicalLines = regexp.MustCompile(`(?m)^~ {1,3}((?:Because of|Without (?:faults|the)|` +
-	`The run ended (?:without a quorum|with too few)).*|\S.* was never recorded: .*)$` +
-	`|program failed, so the run ends here: (.*)$|^  \| (.*)$`)
+var technicalLines = regexp.MustCompile(`(?m)^(?:Faults|Nodes|Cause|) +((?:Because of|` +
+	`The run ended (?:without a quorum|with too few)).*|[A-Z].* was never recorded: .*)$` +
+	`|program failed, so the run ends here: (.*?) ─+$|^  \| (.*)$`)
 
 // outputs returns the words of the summary, of JUnit and of JSON.
 func outputs(t *testing.T, run *report.Run) (all map[string]string, suite junit.Testsuite) {
@@ -120,7 +120,7 @@ func TestEveryOutputNamesTheTechnicalCauses(t *testing.T) {
 			if strings.Contains(got, "\033") {
 				t.Fatalf("seed %d: %s has an escape code: %q", seed, form, got)
 			}
-			if !strings.Contains(faultyScenario(uint64(seed)), "crash") && !strings.Contains(full, "Nodes isolated") && !run.Report.ProgramFailed() &&
+			if !strings.Contains(faultyScenario(uint64(seed)), "crash") && !strings.Contains(full, "is isolated") && !run.Report.ProgramFailed() &&
 				regexp.MustCompile(`(?i)technical (reason|failure)|because of a (fault|technical)`).MatchString(got) {
 				t.Fatalf("seed %d: nothing failed, but %s names a technical reason:\n%s", seed, form, got)
 			}
@@ -165,9 +165,9 @@ script: [{at: 1h, propose: truce, by: north}, `
 	for _, c := range []struct{ name, script, want, not string }{
 		{"a veto", "{at: 1d, veto: truce, by: south}", "why: South vetoes", "technical"},
 		{"a veto beside a fault", "{at: 1d, veto: truce, by: south}, {at: 9d, crash: isle}", "why: South vetoes", "technical"},
-		{"a consent after the end", "{at: 7d, consent: truce, by: south}", "Refused: South's consent", "technical"},
+		{"a consent after the end", "{at: 7d, consent: truce, by: south}", "South consents to v1 → REFUSED", "technical"},
 		{"a consent that is only delayed", "{at: 2h, isolate: south}, {at: 1d, consent: truce, by: south}, {at: 4d, heal: everything}", "recorded after a delay of 3 days", "why:"},
-		{"a capital that never hears", "{at: 0h, isolate: isle}, {at: 1d, consent: truce, by: south}", "Nodes isolated: Isle", "has not consented"},
+		{"a capital that never hears", "{at: 0h, isolate: isle}, {at: 1d, consent: truce, by: south}", "Isle's node is isolated", "has not consented"},
 		{"a veto that is held back", "{at: 2h, isolate: south}, {at: 1d, veto: truce, by: south}", "this expectation would still fail", "expectation would pass"},
 	} {
 		all, _ := outputs(t, reporttest.PlayOnMachines(t, head+c.script+"]"))

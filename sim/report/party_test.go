@@ -26,7 +26,7 @@ script:
 
 func TestSentencesAboutAStep(t *testing.T) {
 	got := reporttest.Unwrapped(t, reporttest.Play(t, reporttest.Parse(t, coast)))
-	for _, want := range []string{"Patrols: 1 ship\n", "by consent of South and the government", "use the “report” move"} {
+	for _, want := range []string{"Patrols: 1 ship\n", "by consent of South and the government", "South is not a verifier"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing in\n%s", want, got)
 		}

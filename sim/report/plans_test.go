@@ -31,3 +31,17 @@ script:
 		t.Errorf("the line of status is %q", got)
 	}
 }
+
+// A reader of parley skip sees no table, so a stage that passes needs a line of its own.
+func TestEventsSayThatAStagePassed(t *testing.T) {
+	run := reporttest.PlayOnMachines(t, `format: 2
+capitals: [north, south]
+procedure: {stages: [{name: draft, rule: unanimous, window: 1d, silence: consent}, {name: final, rule: unanimous, window: 1d}]}
+script: [{propose: truce, terms: {zone: wide}, by: north}]
+`)
+	var lines []string
+	for _, e := range run.Report.Record {
+		lines = append(lines, report.Events(&run.Scenario.Charter, e.Result.Events)...)
+	}
+	reporttest.WantOnce(t, strings.Join(lines, " "), "truce passes stage “draft”. truce is put to North and South, until", "truce v1 has LAPSED.")
+}

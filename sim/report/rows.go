@@ -22,7 +22,8 @@ type runTeller struct {
 	taken int   // entries of the record
 	hints hints // can be nil
 
-	toldUnsettled bool // a row has said that Raft has not finished its work
+	marksAutomatic bool // a row says if a policy or a program has made its move
+	toldUnsettled  bool // a row has said that Raft has not finished its work
 }
 
 func newRunTeller(run *Run) *runTeller {
@@ -32,6 +33,17 @@ func newRunTeller(run *Run) *runTeller {
 
 // hasIndexes is false if there was no log, or the reader is not told of it.
 func (r *Run) hasIndexes() bool { return !r.NoMachines && r.Report.On != string(sim.Direct) }
+
+// bargained returns the last version of each plan of which a policy has offered a text, by the plan's name in rows.
+func (t *runTeller) bargained() map[string]int {
+	last := map[string]int{}
+	for _, v := range t.run.Report.Plans {
+		if t.run.drafted(v.ID) {
+			last[t.Handle(v.ID)] = v.Version
+		}
+	}
+	return last
+}
 
 // all returns the rows of a finished run.
 func (t *runTeller) all() (all []rows.Row) {
@@ -142,7 +154,19 @@ func (t *runTeller) landed(it *sim.Item) (all []rows.Row) {
 	if len(m.Via) > 0 && !t.run.NoMachines {
 		row.What, row.Many = row.What+t.Forwarded(m), ""
 	}
+	if m.Policy && t.marksAutomatic {
+		origin := t.origin(m.Capital)
+		row.What, row.Plain = row.What+origin, row.Plain+origin
+	}
 	return all
+}
+
+// origin marks a move that the script did not make.
+func (t *runTeller) origin(capital string) string {
+	if t.run.hasProgram(capital) {
+		return " (by " + t.Its([]string{capital}) + " program)"
+	}
+	return " (automatic)"
 }
 
 // isSameMove compares the moves of two items. They share no memory if the report was stored or sent.

@@ -1,6 +1,7 @@
 package report_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -32,7 +33,7 @@ func TestOnlyANewPartyJoinsLater(t *testing.T) {
 	file := reporttest.ScriptedFile("rule: majority, window: 5d", "at: 1d, consent: truce, by: [north, isle, south]", "")
 	run, table := reporttest.ReportOf(t, file)
 	for _, got := range []string{table, reporttest.Story(t, run, report.Options{})} {
-		if strings.Count(got, " join") != 1 || !strings.Contains(got, "South joins") {
+		if strings.Count(got, " join") != 1 || !regexp.MustCompile(`South +joins`).MatchString(got) {
 			t.Errorf("want only South to join later:\n%s", got)
 		}
 	}

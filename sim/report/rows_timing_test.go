@@ -27,7 +27,7 @@ func TestEachViewShowsTheTimesOfARun(t *testing.T) {
 	wide := report.Options{Width: 200}
 	for got, wants := range map[string][]string{
 		reporttest.Text(t, run, wide):  {"term 2 ─", "term 3, after " + failover, "Slowest " + both, clock},
-		reporttest.Story(t, run, wide): {"(Raft term 2).", "(Raft term 3), after " + failover + " of Raft time.", both + ", " + clock},
+		reporttest.Story(t, run, wide): {"term 2 ─", "term 3, after " + failover, both + ", " + clock},
 	} {
 		for _, want := range wants {
 			if !strings.Contains(got, want) {

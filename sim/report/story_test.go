@@ -29,7 +29,7 @@ func TestStepsOfRunningConference(t *testing.T) {
 // recorded in time, or a plan failed without the answer of a capital whose machine was down, the
 // report must name a technical reason.
 func TestTechnicalReasonWithoutMachines(t *testing.T) {
-	const late, silent = "paris's amendment to “the paris text” was not recorded in time", "moscow could no longer vote"
+	const late, silent = "paris's amendment to truce was not recorded in time", "moscow could no longer vote"
 	amend := sim.Wait{Capital: "paris", Verb: terms.VerbAmend, Plan: "truce", Since: at(3 * day), Until: at(30 * day)}
 	inTime := amend
 	inTime.Until, inTime.Ended = at(4*day), true

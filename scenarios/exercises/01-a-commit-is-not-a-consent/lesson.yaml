@@ -9,7 +9,7 @@ parts: [script]
 
 facts:
   - "day 1: London proposes “A truce in the air”"
-  - "day 11: “A truce in the air” has LAPSED. not voted (2): Kyiv and Moscow"
+  - "day 11: Deadline → “A truce in the air” v1 has LAPSED"
 
 questions:
   - id: stored

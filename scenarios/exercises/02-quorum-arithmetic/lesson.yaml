@@ -11,7 +11,7 @@ steps: [{do: [crash, restart], at: [1d, 3d, 5d]}]
 facts:
   - "day 3: Kyiv says: “We are still here”"
   - "day 5: Kyiv says: “Is anybody there”"
-  - "day 6: Nodes restarted: Paris"
+  - "day 6: Repair: Paris's node restarts"
 
 questions:
   - id: of-four

@@ -9,11 +9,11 @@ parts: [script]
 steps: [{do: cut, at: 2d}, {do: heal}]
 
 facts:
-  - "day 2: Moscow consents to “A truce in the air”"
-  - "day 3: Kyiv cannot tell yet whether its consent to “A truce in the air” was committed"
-  - "day 3: Kyiv consents to “A truce in the air”. It is ADOPTED"
-  - "day 3: Nodes crashed: Paris"
-  - "day 5: Links healed: everything"
+  - "day 2: Moscow consents to v1"
+  - "Kyiv cannot tell yet whether it was committed"
+  - "day 3: Kyiv consents to v1 → “A truce in the air” v1 is ADOPTED"
+  - "day 3: Fault: Paris's node crashes"
+  - "day 5: Repair: all links heal"
 
 questions:
   - id: moscow

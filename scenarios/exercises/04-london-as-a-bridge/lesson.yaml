@@ -9,10 +9,10 @@ parts: [script]
 steps: [{do: chair}, {do: [abstain, consent, lift, object, say, veto], by: kyiv}]
 
 facts:
-  - "day 2: Links cut: Kyiv - Washington"
+  - "day 2: Fault: cut links Kyiv - Washington"
   - "day 3: Kyiv says: “Without a backstop it does not hold” (forwarded by London)"
-  - "day 4: Paris amends “An offer of a ceasefire”. A backstop: not set → yes It is now at version 2"
-  - "day 5: Refused: Kyiv's consent to “An offer of a ceasefire” (forwarded by London). Kyiv's move refers to version 1"
+  - "day 4: Paris amends to v2"
+  - "day 5: Kyiv consents to v1 (forwarded by London) → REFUSED: Kyiv's move refers to version 1"
 
 questions:
   - id: words

@@ -9,11 +9,11 @@ parts: [script]
 steps: [{do: partition, at: 2d}]
 
 facts:
-  - "day 2: Kyiv consents to “A truce in the air”"
-  - "day 3: Network partition: Washington, Paris | London, Kyiv, Warsaw"
-  - "day 4: Washington consents to “A truce in the air”, but its node has no quorum"
-  - "day 8: “A truce in the air” has LAPSED"
-  - "day 9: Refused: Washington's consent to “A truce in the air”"
+  - "day 2: Kyiv consents to v1"
+  - "day 3: Fault: partition Washington, Paris | London, Kyiv, Warsaw"
+  - "day 4: Washington's consent to v1 is queued: its node has no quorum"
+  - "day 8: Deadline; Washington's consent is still pending → “A truce in the air” v1 has LAPSED"
+  - "day 9: Washington consents to v1 (scheduled for 2025-03-06 09:00) → REFUSED"
 
 questions:
   - id: leads

@@ -7,10 +7,10 @@ change: one member's vote on the tower and one on the fee
 parts: [script]
 
 facts:
-  - "day 1: Oslo objects to “A red lamp”. All members have voted, so the vote closes. It is ADOPTED"
-  - "day 2: Paris objects to “A tower of sixty metres”. It is VETOED"
-  - "day 3: Seoul abstains on “A fee for passing”. It is REJECTED"
-  - "day 4: Seoul abstains on “The day of the debate”. It is ADOPTED"
+  - "day 1: Oslo objects to v1 → all members have voted; “A red lamp” v1 is ADOPTED"
+  - "day 2: Paris objects to “A tower of sixty metres” v1 → “A tower of sixty metres” v1 is VETOED"
+  - "day 3: Seoul abstains on “A fee for passing” v1 → “A fee for passing” v1 is REJECTED"
+  - "day 4: Seoul abstains on “The day of the debate” v1 → all members have voted; “The day of the debate” v1 is ADOPTED"
 
 questions:
   - id: lamp

@@ -9,8 +9,8 @@ steps: [{do: consent, by: kyiv}]
 
 facts:
   - "day 2: Kyiv consents to “An exchange of prisoners”"
-  - "Moscow consents to “An exchange of prisoners” (automatic). It is ADOPTED"
-  - "“A truce in the air” is REJECTED"
+  - "Moscow consents to “An exchange of prisoners” v1 (automatic) → “An exchange of prisoners” v1 is ADOPTED"
+  - "“A truce in the air” v1 is REJECTED"
 
 questions:
   - id: alone

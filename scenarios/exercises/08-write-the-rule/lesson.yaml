@@ -7,7 +7,7 @@ change: the rule named council
 parts: [rules]
 
 facts:
-  - "day 1: Cedar objects to “The first act”. All members have voted, so the vote closes. It is ADOPTED"
+  - "day 1: Cedar objects to v1 → all members have voted; “The first act” v1 is ADOPTED"
 
 questions:
   - id: two-large

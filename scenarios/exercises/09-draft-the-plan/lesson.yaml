@@ -8,10 +8,10 @@ parts: [script, plans/truce/terms, plans/truce/lasts] # the file of release e324
 steps: [{do: amend, by: dogwood}]
 
 facts:
-  - "Amber objects to “Dogwood's draft”: the plan is worth 60 points, below its walk-away of 65"
-  - "Birch objects to “Dogwood's draft”: the plan is worth 10 points, below its walk-away of 55"
-  - "Cedar objects to “Dogwood's draft”: the plan is worth 40 points, below its walk-away of 65"
-  - "day 13: “Dogwood's draft” is REJECTED. object (3): Amber, Birch and Cedar"
+  - "Amber objects to v1 (automatic) · worth 60 points, below its walk-away of 65"
+  - "Birch objects to v1 (automatic) · worth 10 points, below its walk-away of 55"
+  - "Cedar objects to v1 (automatic) · worth 40 points, below its walk-away of 65"
+  - "day 13: Deadline → “Dogwood's draft” v2 is REJECTED"
 
 questions:
   - id: amber

@@ -7,10 +7,10 @@ change: the procedure
 parts: [procedures]
 
 facts:
-  - "day 2: Nodes isolated: Kyiv"
-  - "day 2: Kyiv vetoes “A harbour for all”, but"
-  - "day 4: “A harbour for all” is ADOPTED. Silence counts as consent. consent (1): London"
-  - "day 6: Refused: Kyiv's veto of “A harbour for all”"
+  - "day 2: Fault: Kyiv's node is isolated"
+  - "day 2: Kyiv's veto of v1 is queued"
+  - "day 4: Deadline; Kyiv's veto is still pending → silence counts as consent for Paris, Warsaw, Ankara and Kyiv"
+  - "REFUSED: the vote has closed, and “A harbour for all” stays adopted"
 
 questions:
   - id: adopted

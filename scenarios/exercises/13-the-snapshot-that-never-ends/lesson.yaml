@@ -9,8 +9,8 @@ parts: [machines/trailing_logs, script]
 steps: [{do: say}, {do: crash, at: 3d}] # in these, the file of releases up to 0.4.0 differs; the checks play their own scripts
 
 facts:
-  - "day 2: Network partition: Paris, Madrid, Bern, Oslo, Accra, Doha, Lima | London, Warsaw, Rome"
-  - "day 5: The partition heals"
+  - "day 2: Fault: partition Paris, Madrid, Bern, Oslo, Accra, Doha, Lima | London, Warsaw, Rome"
+  - "day 5: Repair: all links heal"
   - "day 5: The run continues before the nodes are ready: Paris has not applied all of"
 
 questions:

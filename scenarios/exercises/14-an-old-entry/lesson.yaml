@@ -9,12 +9,12 @@ parts: [script]
 steps: [{do: cut, at: 3d}]
 
 facts:
-  - "day 2: Paris cannot tell yet whether its consent to “A truce in the air” was committed"
-  - "day 3: Moscow's node is elected leader (Raft term 3)"
-  - "day 4: Paris's node is elected leader (Raft term 4)"
-  - "day 5: Nodes crashed: Paris and Warsaw"
-  - "day 5: Moscow's node is elected leader (Raft term 5)"
-  - "day 11: “A truce in the air” has LAPSED. consent (1): Moscow"
+  - "Paris cannot tell yet whether it was committed"
+  - "day 3: Raft: Moscow's node is leader, term 3"
+  - "day 4: Raft: Paris's node is leader, term 4"
+  - "day 5: Fault: Paris's and Warsaw's nodes crash"
+  - "day 5: Raft: Moscow's node is leader, term 5"
+  - "day 11: Deadline; Paris's consent is still pending → “A truce in the air” v1 has LAPSED"
 
 questions:
   - id: stored

@@ -10,9 +10,9 @@ steps: [{do: pledge, by: dogwood}]
 
 facts:
   - "day 1: Cedar pledges “Troops for a force”"
-  - "day 2: Links cut: Alder - Dogwood"
+  - "day 2: Fault: cut links Alder - Dogwood"
   - "day 3: Cedar withdraws its pledge of “Troops for a force”"
-  - "day 4: Dogwood pledges “Troops for a force” (automatic) (forwarded by Beech)"
+  - "day 4: Dogwood pledges “Troops for a force” (forwarded by Beech) (automatic)"
 
 questions:
   - id: copy

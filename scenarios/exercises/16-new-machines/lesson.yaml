@@ -9,10 +9,10 @@ parts: [script]
 steps: [{do: [wipe, restart], when: false}]
 
 facts:
-  - "day 2: Disks lost: Paris, London and Warsaw"
-  - "day 3: Nodes restarted: Paris, London and Warsaw"
+  - "day 2: Fault: Paris's, London's and Warsaw's nodes crash and lose their disks"
+  - "day 3: Repair: Paris's, London's and Warsaw's nodes restart"
   - "day 3: The run continues before the nodes are ready: there is no leader"
-  - "day 7: Moscow consents to “A truce in the air”, but"
+  - "day 7: Moscow's consent to v1 is queued"
 
 questions:
   - id: leads

@@ -7,7 +7,7 @@ change: the procedure of the plan, and the windows of the two procedures
 parts: [plans/ceasefire/procedure, procedures/offers/stages/0/window, procedures/one-text/stages/0/window]
 
 facts:
-  - "day 7: “The ceasefire” is REJECTED"
+  - "day 7: Deadline → “The ceasefire” v4 is REJECTED"
 
 questions:
   - id: six-days

@@ -9,8 +9,8 @@ parts: [script]
 steps: [{do: restart, at: 4d, most: 1}]
 
 facts:
-  - "day 3: Moscow's node is elected leader (Raft term 3)"
-  - "day 5: Moscow's node is elected leader"
+  - "day 3: Raft: Moscow's node is leader, term 3"
+  - "day 5: Raft: Moscow's node is leader"
 
 questions:
   - id: winner

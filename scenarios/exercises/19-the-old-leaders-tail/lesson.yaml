@@ -9,9 +9,9 @@ parts: [script]
 steps: [{do: crash, at: 2d, most: 1}]
 
 facts:
-  - "day 2: Paris cannot tell yet whether its consent to “A truce in the air” was committed"
-  - "day 5: “A truce in the air” has LAPSED"
-  - "day 7: Refused: Paris's consent"
+  - "Paris cannot tell yet whether it was committed"
+  - "day 5: Deadline; Paris's consent is still pending → “A truce in the air” v1 has LAPSED"
+  - "day 7: Paris consents to v1 (scheduled for 2025-03-04 09:00) → REFUSED"
 
 questions:
   - id: tail

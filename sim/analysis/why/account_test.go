@@ -50,7 +50,7 @@ func TestAMoveThatWasGivenUpIsSupposedRetried(t *testing.T) {
 func TestSilenceIsNoConsentToReplace(t *testing.T) {
 	text := strings.Replace(twoVoters, "window: 3d", "window: 3d, silence: consent", 1)
 	a := explain(t, testPlayer{t: t}, text+`script: [{at: 0h, propose: deal, by: a}]`, why.Options{Singles: true})
-	if !hasCause(a, "Silence counts as consent") {
+	if !hasCause(a, "silence counts as consent") {
 		t.Errorf("causes = %+v, want that silence adopted the plan", a.Causes)
 	}
 	wantFlips(t, a, "B had abstained on it (day 1)", "A had abstained on it, changing its position (day 1)")

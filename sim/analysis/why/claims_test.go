@@ -183,7 +183,7 @@ func TestHiddenTrials(t *testing.T) {
 func TestArticlesInOrder(t *testing.T) {
 	text := strings.Replace(twoVoters, "{truce: true}}", "{backstop: false, truce: true}}", 1) + "script: [{at: 0h, propose: deal, by: a}]"
 	got := printed(t, text, explain(t, testPlayer{t, sim.Direct}, text, why.Options{Singles: true}))
-	if want := "A proposes deal.\n          truce: yes\n          backstop: no\n        It is put to"; !strings.Contains(got, want) {
+	if want := "A proposes deal v1, and consents.\n          truce: yes\n          backstop: no\n"; !strings.Contains(got, want) {
 		t.Errorf("want %q in:\n%s", want, got)
 	}
 }

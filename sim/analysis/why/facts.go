@@ -10,7 +10,6 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/explain/replay"
-	"github.com/parley-sim/parley/sim/report/wording"
 	prose "github.com/parley-sim/parley/sim/text"
 )
 
@@ -173,53 +172,4 @@ func (x *changeSearch) unansweredText() string {
 		when = "while votes were still pending"
 	}
 	return fmt.Sprintf("The run ended on day %d, %s. To see more, set a longer horizon in the scenario file.", x.words.Day(x.scenario.End()-1), when)
-}
-
-// withoutFaults words what the account says of faults. It returns "" if there is nothing to say.
-func (x *changeSearch) withoutFaults(told *account.Plan) string {
-	is, was := told.Faultless, x.view // the plan without faults, and with them
-	switch {
-	case told.Cause == account.Fault && x.options.NoMachines:
-		return "The outcome was partly due to a technical failure, not just the parties' decisions."
-	case told.Cause == account.Fault:
-		return wording.Clean("A fault changed the outcome: " + x.atEnd.Cause(told) + ". " + x.atEnd.WithoutFaults(told))
-	case x.options.NoMachines || is == nil:
-		return ""
-	case told.FailsEitherWay() && was.Version == 0: // that there was no vote is the fault's doing
-		return wording.Clean(x.atEnd.WithoutFaults(told))
-	case account.HarmIsUnknown(told):
-		return wording.Clean(strings.Join(x.atEnd.Hindrances(told), " "))
-	}
-	text := "The faults did not change the outcome."
-	if x.atEnd.Book.HasSeveralFaults() {
-		text = "Taken together, the faults did not change the outcome."
-	}
-	if told.FailsEitherWay() {
-		text = wording.Clean("The faults did not cause the failure. " + x.atEnd.WithoutFaults(told))
-	}
-	if told.Cause == account.MaybeFault {
-		text = "Without the faults, the outcome is the same."
-		if was.Outcome != is.Outcome {
-			text = "The plan fails either way, with or without the faults."
-		}
-		text += " However, the moves of " + x.words.Amid(x.silenced(told)) +
-			" are all scripted, so this comparison cannot show whether a fault prevented a vote."
-		text = wording.Clean("Perhaps a fault changed the outcome: "+x.atEnd.Cause(told)+".") + " " + text
-	}
-	if late := was.DecidedAt.Sub(is.DecidedAt); late > 0 && is.DecidedAt != 0 {
-		text += fmt.Sprintf(" The faults delayed the decision by %s.", late.Words())
-	} else if hasStarted(was) && hasStarted(is) && was.Agreement.Since > is.Agreement.Since {
-		text += fmt.Sprintf(" The faults delayed entry into force by %s.", was.Agreement.Since.Sub(is.Agreement.Since).Words())
-	}
-	return text
-}
-
-// silenced returns the voters that only the script plays, and that a fault hindered before they made a move.
-func (x *changeSearch) silenced(told *account.Plan) (ids []string) {
-	for _, p := range x.scenario.Parties {
-		if p.Policy == nil && slices.ContainsFunc(told.Hindrances, func(h account.Hindrance) bool { return h.Move.Capital == p.Capital && h.Move.Verb == "" }) {
-			ids = append(ids, p.Capital)
-		}
-	}
-	return ids
 }

@@ -180,7 +180,7 @@ func TestIsolatedCapital(t *testing.T) {
 		if c.Kind == why.Technical {
 			technical++
 		}
-		if c.Kind == why.Political && strings.Contains(c.Text, "Nodes isolated") {
+		if c.Kind == why.Political && strings.Contains(c.Text, "is isolated") {
 			t.Errorf("a technical cause is marked as political: %s", c.Text)
 		}
 	}
@@ -360,7 +360,7 @@ func TestConditionalConsent(t *testing.T) {
 	if a.Outcome != terms.Adopted {
 		t.Fatalf("B consented on a condition that was met: outcome = %s, want adopted", a.Outcome)
 	}
-	if !hasCause(a, "B consents to deal, if other is adopted.") || !hasCause(a, "The condition set by B is met") {
+	if !hasCause(a, "B consents to v1, if other is adopted") || !hasCause(a, "B's consent to deal counts") {
 		t.Errorf("causes = %+v, want B's condition, and that it is met", a.Causes)
 	}
 }
@@ -728,7 +728,7 @@ func TestCauses(t *testing.T) {
   - {at: 2h, consent: deal, by: [a, b]}
   - {at: 3h, consent: deal, by: a}
 `, why.Options{Singles: true})
-	if !hasCause(a, "A and B consent to deal.") || !hasCause(a, "A consents to deal.") {
+	if len(a.Causes) < 5 || !strings.HasPrefix(a.Causes[3].Text, "B consents") || !strings.HasPrefix(a.Causes[4].Text, "A consents") {
 		t.Errorf("causes = %+v, want the consents of A and B, and then the second one of A", a.Causes)
 	}
 	if pledge := a.Causes[1]; !slices.Equal(pledge.Terms, []string{"backstop"}) {

@@ -43,19 +43,25 @@ func (b *Book) EvadedVetoes(plan string) (all []PastVeto) {
 	return all
 }
 
-// VetoOfAdoptedText returns a capital's veto of an earlier version of a plan, if the adopted text has a vetoed value
-// again and the capital has not consented in the last stage. Otherwise it returns nil.
-func (b *Book) VetoOfAdoptedText(p *Plan, capital string) *PastVeto {
+// OverriddenVetoes returns the vetoes against values of an adopted text, whose capitals have not consented to it.
+// That happens if an amendment leaves a plan in a later stage. It leaves out those in [Plan.PassedOver].
+func (b *Book) OverriddenVetoes(p *Plan) (all []PastVeto) {
 	v := p.View
-	hasConsented := func(a Answer) bool { return a.Capital == capital && a.Is == Consented }
-	if v.Outcome != terms.Adopted || slices.ContainsFunc(p.Present().Answers, hasConsented) {
+	if v.Outcome != terms.Adopted || v.Version < 2 {
 		return nil
 	}
-	past := b.history.recall(seat{v.ID, capital}, v.Terms)
-	if past == nil || past.Plan != v.ID || past.Version == v.Version || past.Unchanged == nil {
-		return nil
+	for _, capital := range b.history.vetoers {
+		hasConsented := slices.ContainsFunc(p.Present().Answers, func(a Answer) bool { return a.Capital == capital && a.Is == Consented })
+		isTold := slices.ContainsFunc(p.PassedOver, func(x PassedOver) bool { return x.Answer.Capital == capital && x.Vetoed != nil })
+		if hasConsented || isTold {
+			continue
+		}
+		past := b.history.recall(seat{v.ID, capital}, v.Terms)
+		if past != nil && past.Plan == v.ID && past.Version != v.Version && past.Unchanged != nil {
+			all = append(all, *past)
+		}
 	}
-	return past
+	return all
 }
 
 // pastNo returns the veto that matters most for a text of a plan or, failing that, an objection to the same

@@ -22,18 +22,9 @@ func (w Words) Agreement(v *terms.PlanView) string {
 	return state[:1] + strings.ToLower(state[1:]) + rest + "."
 }
 
-// AboutAgreement returns sentences about an adopted plan. They say, for example, since when it is
-// in force, why it ended, which capitals it binds, who voted against it, and who violated it.
-func (w Words) AboutAgreement(p *account.Plan) []Line {
-	var lines []Line
-	add := func(format string, args ...any) { lines = append(lines, Line{Text: fmt.Sprintf(format, args...)}) }
-	addAll := func(sentences []string) {
-		for _, s := range sentences {
-			lines = append(lines, Line{Text: s})
-		}
-	}
+// adoption says when a plan was adopted, with whose consent, and since when it is in force.
+func (w Words) adoption(p *account.Plan) string {
 	v, a := p.View, p.View.Agreement
-	over := a.Status == terms.Expired || a.Status == terms.Collapsed
 	adopted := "Adopted on " + w.Since(v.DecidedAt)
 	if v.Version > 1 {
 		adopted = fmt.Sprintf("Version %d was adopted on %s", v.Version, w.Since(v.DecidedAt))
@@ -51,32 +42,12 @@ func (w Words) AboutAgreement(p *account.Plan) []Line {
 	if a.Extensions > 0 {
 		adopted += "; extended " + text.Count(a.Extensions, "time")
 	}
-	if p.Obstacle != nil {
-		lines = append(lines, Line{Text: w.CannotBegin(p.Obstacle), Look: text.Bad})
-	}
-	add("%s.", adopted)
-	lines = append(lines, w.SilenceLines(p)...)
-	addAll(w.ExtensionLines(p))
-	for _, line := range w.VetoLines(p) {
-		lines = append(lines, Line{Text: line, Kind: AboutVeto})
-	}
-	if over && (w.Verbose || a.Facts.Ending == nil || a.Facts.Ending.Cause != terms.EndedAsAgreed) {
-		lines = append(lines, Line{Text: w.EndedOr(a.Facts.Ending, a.Because, a.Extensions > 0), Kind: AboutEnd})
-	}
-	if a.Facts.FirstDay != 0 {
-		add("%s", w.FirstDay(v))
-	}
-	binds, bound := "binds", a.Bound
-	if over { // also those who left before the end, or ended it by leaving
-		binds, bound = "bound", nil
-		for _, c := range w.Charter.Capitals {
-			if slices.Contains(a.Bound, c.ID) || slices.ContainsFunc(a.Out, func(x terms.Exit) bool { return x.Capital == c.ID }) {
-				bound = append(bound, c.ID)
-			}
-		}
-	}
-	add("It %s %s.", binds, cmp.Or(w.Whoever(bound), "nobody"))
-	addAll(w.ReplacementNotes(p.Replacements))
+	return adopted + "."
+}
+
+// otherVotes says what the capitals did whose consent an adopted plan lacked.
+func (w Words) otherVotes(p *account.Plan) (lines []string) {
+	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
 	var others, latecomers []string
 	var lacking []account.Answer
 	for _, x := range p.Answers {
@@ -98,7 +69,7 @@ func (w Words) AboutAgreement(p *account.Plan) []Line {
 	if len(others) > 0 {
 		add("In the vote, %s.", strings.Join(others, "; "))
 	}
-	addAll(w.alsoKeptOut(p, lacking))
+	lines = append(lines, w.alsoKeptOut(p, lacking)...)
 	mayHaveTriedInTime := w.Book.KnowsOnlyRecord() && w.Omitted == nil // a proof tells only what is signed
 	if len(latecomers) > 0 && mayHaveTriedInTime {
 		add("%s had a vote recorded after the close.", w.List(latecomers))
@@ -106,25 +77,10 @@ func (w Words) AboutAgreement(p *account.Plan) []Line {
 		add("%s voted after the vote had closed.", w.List(latecomers))
 	}
 	answers, _ := w.answersAgainst(p)
-	addAll(answers)
-	addAll(w.uncounted(p))
-	for _, x := range a.Leaving {
-		if over {
-			add("%s had denounced the agreement, but it ended during the notice period.", w.Name(x.Capital))
-		} else {
-			add("%s denounced the agreement, and will be bound until %s.", w.Name(x.Capital), w.Until(x.At))
-		}
+	if w.Omitted == nil { // the caller tells the attempts that a signature proves
+		answers = append(answers, Without(w.departures(p), w.whyAdopted(p))...)
 	}
-	for _, x := range a.Out {
-		who := []string{x.Capital}
-		add("%s bound until %s: %s.", w.Do(who, "was", "were"), w.When(x.At), Exits[w.Are(who)][x.Reason])
-	}
-	if a.Status == terms.InForce {
-		addAll(w.AgainstExtension(a))
-		addAll(w.Requests(a))
-	}
-	addAll(w.violations(a))
-	return lines
+	return append(lines, answers...)
 }
 
 // ReplacementNotes names the capitals for which replacements wait, or waited in vain.

@@ -11,7 +11,6 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
-	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
@@ -169,7 +168,7 @@ func TestAFaultNeverChangesWhatAnAnswerMeans(t *testing.T) {
 				t.Errorf("seed %d: the %s of %s has counted, but: %s", seed, m.Verb, m.Capital, last)
 			}
 		}
-		if !slices.IsSortedFunc(report.Steps(run), func(a, b wording.Step) int { return int(a.At - b.At) }) {
+		if !slices.IsSortedFunc(report.Captions(run), func(a, b report.Caption) int { return int(a.At - b.At) }) {
 			t.Errorf("seed %d: time runs backwards", seed)
 		}
 		with, without := r.Plans[0], faultless.Plans[0]

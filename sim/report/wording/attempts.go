@@ -195,7 +195,7 @@ func (w Words) undone(p *account.Plan, capitals []string) (who []string, line st
 }
 
 // SilenceLines says whose silence has counted as consent, and whose will.
-func (w Words) SilenceLines(p *account.Plan) (lines []Line) {
+func (w Words) SilenceLines(p *account.Plan) (lines []string) {
 	hasRefused := func(id string) bool { a := p.Answer(id); return a != nil && a.Refused != nil }
 	add := func(counts, when, yet string, groups []attemptGroup) {
 		for _, g := range groups {
@@ -208,14 +208,12 @@ func (w Words) SilenceLines(p *account.Plan) (lines []Line) {
 			case g.why != "":
 				line = counts + " for " + w.ListAmid(g.who) + when + ": " + g.why + w.sameArticles(p.View, g.first)
 			}
-			lines = append(lines, Line{Text: line + ".", Kind: AboutSilence})
+			lines = append(lines, line+".")
 		}
 	}
 	for _, s := range p.Stages {
 		add("Silence counted as consent", w.InStage(p.View.Procedure, s.Name), "", w.byAttempt(s.Answers, account.Answer.BySilence))
-		for _, line := range w.noChanceLines(s) {
-			lines = append(lines, Line{Text: line})
-		}
+		lines = append(lines, w.noChanceLines(s)...)
 	}
 	awaited := w.Book.Awaited(p)
 	isAwaited := func(a account.Answer) bool { return slices.Contains(awaited, a.Capital) }

@@ -78,5 +78,5 @@ func extensionsWithout(p *account.Plan, capital string) string {
 
 // VetoLines names the veto holders without whom a plan was adopted or extended.
 func (w Words) VetoLines(p *account.Plan) []string {
-	return append(w.passedOverLines(p), w.extendedWithoutLines(p)...)
+	return slices.Concat(w.passedOverLines(p), w.overriddenVetoLines(p), w.extendedWithoutLines(p))
 }

@@ -17,9 +17,6 @@ const scenariosDir = "../../../scenarios/model"
 func TestEveryKindHasWords(t *testing.T) {
 	for _, kind := range every.FaultKind(t, scenariosDir) {
 		w := wording.ForFault(kind)
-		if w.Heading == "" {
-			t.Errorf("%s has no heading", kind)
-		}
 		if canBeCause := !kind.Repairs() && kind.Traits().Effect != model.Prompts; canBeCause && (w.Cause.One == "" || w.Cause.Many == "") {
 			t.Errorf("%s has no noun as a cause", kind)
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/explain/contrast"
 	"github.com/parley-sim/parley/sim/policy"
 	"github.com/parley-sim/parley/sim/policy/bargain"
 )
@@ -22,6 +23,8 @@ type Memory struct {
 	proposals map[proposalKey]*terms.Draft
 
 	Extended map[string]bool // by plan: its agreement was extended
+
+	contrasts map[*sim.Report]func(plan string) *contrast.Contrast // by the other run
 
 	deadlines map[Duty]firstDue
 	delays    map[string]request // by step: the last request for more time, and who has joined it
@@ -43,7 +46,8 @@ type accusation struct{ incident, against string }
 
 func NewMemory(charter *terms.Charter) Memory {
 	return Memory{Book: account.New(charter), Texts: map[string][][]terms.Setting{}, accused: map[accusation]bool{}, Extended: map[string]bool{},
-		deadlines: map[Duty]firstDue{}, delays: map[string]request{}, proposals: map[proposalKey]*terms.Draft{}}
+		deadlines: map[Duty]firstDue{}, delays: map[string]request{}, proposals: map[proposalKey]*terms.Draft{},
+		contrasts: map[*sim.Report]func(string) *contrast.Contrast{}}
 }
 
 // Take learns from the next entry of the record: the titles and texts of plans, and the answers of

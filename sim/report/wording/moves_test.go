@@ -11,7 +11,7 @@ import (
 
 // TestAmendmentOfPlanProposedAgain checks that the values of the first proposal are forgotten.
 func TestAmendmentOfPlanProposedAgain(t *testing.T) {
-	line := report.NewTimeline(wording.WordsOf(&terms.Charter{}))
+	line := report.NewCaptioner(wording.WordsOf(&terms.Charter{}))
 	force := func(option string) []terms.Setting {
 		return []terms.Setting{{Term: "force", Value: terms.Choice(option)}}
 	}
@@ -19,9 +19,9 @@ func TestAmendmentOfPlanProposedAgain(t *testing.T) {
 	for _, m := range []terms.Move{{Verb: terms.VerbPropose, Draft: &terms.Draft{Terms: force("coalition")}},
 		{Verb: terms.VerbPropose, Draft: &terms.Draft{}}, {Verb: terms.VerbAmend, Set: force("un")}} {
 		m.Plan = "truce"
-		got = line.Steps(&sim.Item{Kind: sim.ItemMove, Move: &sim.Played{Move: m, Outcome: "recorded"}})[0].Lines
+		got = line.Item(&sim.Item{Kind: sim.ItemMove, Move: &sim.Played{Move: m, Outcome: "recorded"}})[0].Lines
 	}
-	if want := "force: not set → un"; len(got) != 1 || got[0].Text != want {
+	if want := "force: un"; len(got) != 1 || got[0].Text != want {
 		t.Errorf("the amendment in words: got %v, want %q", got, want)
 	}
 }

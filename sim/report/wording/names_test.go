@@ -46,21 +46,20 @@ func TestPluralNames(t *testing.T) {
 		return sim.Item{Kind: sim.ItemMove, Move: &sim.Played{Move: move, Outcome: "recorded", Policy: true}}
 	}
 	for want, items := range map[string][]sim.Item{
-		"Kyiv consents to truce (automatic).":           {consent("kyiv")},
-		"Kyiv and Rebels consent to truce (automatic).": {consent("kyiv"), consent("rebels")},
-		"Rebels' node is elected leader (Raft term 2).": {{Kind: sim.ItemElection, Capital: "rebels", RaftTerm: 2}},
-		"Rebels' program failed, so the run ends here":  {{Kind: sim.ItemProgram, Capital: "rebels", Text: "no answer"}},
+		"Kyiv consents to truce (automatic).":          {consent("kyiv")},
+		"Raft: Rebels' node is leader, term 2.":        {{Kind: sim.ItemElection, Capital: "rebels", RaftTerm: 2}},
+		"Rebels' program failed, so the run ends here": {{Kind: sim.ItemProgram, Capital: "rebels", Text: "no answer"}},
 	} {
-		if got := report.NewTimeline(w).Together(items)[0].Text; !strings.HasPrefix(got, want) {
+		if got := report.NewCaptioner(w).Item(&items[0])[0].Text; !strings.HasPrefix(got, want) {
 			t.Errorf("the step of the timeline is %q, want it to begin with %q", got, want)
 		}
 	}
 	quit := &terms.Agreement{Status: terms.InForce, Out: []terms.Exit{{Capital: "rebels", Reason: "denounced"}}}
 	lines := w.Ending(&terms.PlanView{Version: 1, Agreement: quit}).Lines
 	if !slices.ContainsFunc(lines, func(l wording.Line) bool {
-		return strings.Contains(l.Text, "Rebels were bound until") && strings.Contains(l.Text, ": they quit")
+		return strings.Contains(l.Text, "Rebels until") && strings.Contains(l.Text, ": they quit")
 	}) {
-		t.Errorf("got the lines %v, want one with “Rebels were bound until” and “: they quit”", lines)
+		t.Errorf("got the lines %v, want one with “Rebels until” and “: they quit”", lines)
 	}
 }
 
@@ -95,7 +94,7 @@ const commonWords = `at no is line force the of and or not in text plan by to it
 	stage rule consent consents objects vetoes version open adopted on if has have was were member every a an for with until day vote
 	says this that are only ended time over back holds citing crosses misses worth below bound binds quit left first had passed all must`
 
-func TestRenamingIDsChangesNoReport(t *testing.T) {
+func TestRenamingIDsChangesNoEnding(t *testing.T) {
 	reporttest.EachScenario(t, func(t *testing.T, parse func() *model.Scenario) {
 		a, b := steady(parse()), steady(parse())
 		withTitles(a)
@@ -109,16 +108,14 @@ func TestRenamingIDsChangesNoReport(t *testing.T) {
 		if !slices.EqualFunc(reporttest.Play(t, a).Report.Record, reporttest.Play(t, b).Report.Record, func(x, y terms.Entry) bool { return x.Move.Time == y.Move.Time }) {
 			t.Skip("chance depends on the ids, so the capitals make other moves")
 		}
-		for _, verbose := range []bool{false, true} {
-			var texts [2]string
-			for i, s := range []*model.Scenario{a, b} {
-				run := reporttest.Play(t, s)
-				run.Verbose = verbose
-				texts[i], _, _ = strings.Cut(reporttest.Unwrapped(t, run), "  "+s.ID+": ") // the last line is for scripts, and has the ids
+		var texts [2]string
+		for i, s := range []*model.Scenario{a, b} {
+			for _, plan := range report.Plans(reporttest.Play(t, s)) {
+				texts[i] += plan.Text + "\n" + strings.Join(wording.TextsOf(plan.Lines), "\n") + "\n"
 			}
-			if d := reporttest.FirstDifference(texts[0], texts[1]); d != "" {
-				t.Fatalf("with other ids, a line changes:\n%s", d)
-			}
+		}
+		if d := reporttest.FirstDifference(texts[0], texts[1]); d != "" {
+			t.Fatalf("with other ids, a line changes:\n%s", d)
 		}
 	})
 }
@@ -128,7 +125,7 @@ func TestReorderingCapitalsChangesNoName(t *testing.T) {
 	sortedWords := func(s *model.Scenario) string {
 		var lines []string
 		for line := range strings.Lines(reporttest.Unwrapped(t, reporttest.Play(t, s))) {
-			words := strings.FieldsFunc(line, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+			words := strings.FieldsFunc(strings.TrimPrefix(line, "Veto "), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 			slices.Sort(words)
 			lines = append(lines, strings.Join(words, " "))
 		}

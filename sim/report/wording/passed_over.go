@@ -30,6 +30,16 @@ func (w Words) passedOverLines(p *account.Plan) []string {
 	return terse.Each(append(w.PastVetoes(p.View, p.PassedOver), missing...), func(clause string) string { return clause + "." })
 }
 
+// overriddenVetoLines names the capitals that vetoed values of an adopted text, and have not consented to that text.
+func (w Words) overriddenVetoLines(p *account.Plan) []string {
+	if w.Omitted != nil {
+		return nil
+	}
+	return Grouped(w.Book.OverriddenVetoes(p), VetoerOf, func(x account.PastVeto, who []string) string {
+		return fmt.Sprintf("%s, but v%d was adopted without %s consent.", w.PastVeto(x, who), p.View.Version, w.Its(who))
+	})
+}
+
 // PassedOverNames lists the veto holders without whom a plan was adopted, or returns "".
 func (w Words) PassedOverNames(p *account.Plan) string {
 	holders := slices.Compact(slices.Sorted(slices.Values(terse.Each(p.PassedOver, HolderOf))))

@@ -45,6 +45,16 @@ func truce(procedure, steps string) string {
 	return src
 }
 
+// Under rules version 6, an amendment can bring a veto back in a stage that does not ask its capital.
+func TestVetoThatALaterStageOverrides(t *testing.T) {
+	const stages = "on_amendment: stay, stages: [{members: [oslo, rome], rule: unanimous}, {members: [oslo, bern], rule: unanimous}]"
+	s := reporttest.Parse(t, truce(stages, vetoZone+narrowZone+"consent: truce, by: rome;"+restoreZone+bernAgrees))
+	s.Charter.Edition = 6
+	out := reporttest.Text(t, playParsed(t, s), reporttest.WideRows)
+	reporttest.WantOnce(t, out, "Rome's veto stands again", "v3 is ADOPTED",
+		"Veto Rome vetoed truce v1, which had the same zone, but v3 was adopted without its consent.")
+}
+
 func TestTheReportShowsThatAVetoHolds(t *testing.T) {
 	run := playTruce(t, romeHasVeto, vetoZone+narrowZone+"consent: truce, by: rome;"+restoreZone+bernAgrees)
 	out := reporttest.Text(t, run, reporttest.WideRows)

@@ -11,25 +11,6 @@ import (
 	"github.com/parley-sim/parley/sim/text"
 )
 
-// PlanEnding is the state of a plan in words, at the end of a run or in a running conference.
-type PlanEnding struct {
-	ID    string
-	Title string     // the title of the plan, or its id: see [Words.Title]
-	Look  text.Look  // the style of Text
-	State string     // "IN FORCE until 7 April 2025, 21:05"
-	Text  string     // "The truce: IN FORCE until 7 April 2025, 21:05."
-	Lines []Line     // since when and why it has this state, who is bound, and who has which position
-	Steps [][]string // the steps of its agreement as a table, whose first row is the head; empty if there are none
-
-	// DecidedBy says whether the plan ends otherwise without the faults of its run.
-	DecidedBy Decider
-
-	Told *account.Plan `json:"-"`
-}
-
-// Decider says what has decided how a plan ends. The values are those of the JSON key "decided_by".
-type Decider string
-
 // AboutProgram marks the line of an ending about a program that failed, which a cause says better.
 const AboutProgram LineKind = 255
 
@@ -148,6 +129,14 @@ func (w Words) InStage(procedure, stage string) string {
 	return " in stage " + text.Quoted(stage)
 }
 
+// PassedStage names a stage after "passes".
+func (w Words) PassedStage(stage string) string {
+	if isUnnamed(stage) {
+		return "stage " + stage
+	}
+	return "stage " + text.Quoted(stage)
+}
+
 // Stage names a stage at the beginning of a heading: "Stage “Council”". A stage without a name has
 // its number, unless it is the only one.
 func (w Words) Stage(procedure, stage string) string {
@@ -160,54 +149,20 @@ func (w Words) Stage(procedure, stage string) string {
 	return "Stage " + stage
 }
 
-// Ending describes the present state of a plan, and the reasons for it.
-func (w Words) Ending(v *terms.PlanView) PlanEnding { return w.EndingOf(w.Book.Plan(v), nil, nil) }
-
-// EndingOf words the account of a plan. It does not blame the capitals whose programs have failed. The
-// reader has seen the texts of the plans in shown.
-func (w Words) EndingOf(told *account.Plan, failed []string, shown []terms.PlanView) PlanEnding {
-	v := told.View
-	state, rest, look := w.StateOf(told)
-	p := PlanEnding{ID: v.ID, Title: w.Title(v.ID), Look: look, State: state + rest, Lines: []Line{}, Steps: [][]string{}, Told: told}
-	p.DecidedBy = Decider(told.Cause)
-	p.Text = p.Title + ": " + terse.Only(IsOver(v.Agreement), "ADOPTED, then ") + p.State + w.VetoedBy(told) + "."
-	switch {
-	case v.Version == 0:
-	case v.Agreement != nil:
-		p.Lines, p.Steps = slices.Concat(w.AboutAgreement(told), w.textLines(v, shown)), w.StepTable(v.Agreement)
-	default:
-		counted := slices.DeleteFunc(slices.Clone(told.Present().Answers), func(a account.Answer) bool { return !a.IsMove() && slices.Contains(failed, a.Capital) })
-		p.Lines = w.WhyNotAdopted(told, failed)
-		if shares := w.Shortfalls(v); shares != "" {
-			p.Lines = append(p.Lines, Line{Text: shares, Kind: AboutRule})
-		}
-		p.Lines = slices.Concat(p.Lines, w.SilenceLines(told), w.WaitLines(told, failed),
-			Details(AboutTally, w.tally(counted)), w.textLines(v, shown))
-	}
-	switch fault := (Line{Text: w.Technical(told), Machine: true, Kind: AboutFault}); {
-	case fault.Text == "":
-	case told.Cause == account.Fault:
-		p.Lines = slices.Insert(p.Lines, 0, fault)
-	default:
-		p.Lines = append(p.Lines, fault)
-	}
-	return p
-}
-
 // IsOver reports whether there is an agreement, and it has expired or collapsed.
 func IsOver(a *terms.Agreement) bool {
 	return a != nil && (a.Status == terms.Expired || a.Status == terms.Collapsed)
 }
 
-// WhyNotAdopted names every capital that stands in the way of a plan, with all its reasons. Then it
-// says what the rule is, and how the vote closed.
-func (w Words) WhyNotAdopted(p *account.Plan, failed []string) []Line {
+// whyNotAdopted names every capital that stands in the way of a plan, with all its reasons. It also
+// says what the rule is, and that a deadline closed the vote. These two sentences can be "".
+func (w Words) whyNotAdopted(p *account.Plan, failed []string) (why []Line, rule, deadline string) {
 	v, prevented := p.View, slices.Concat(failed, terse.Each(p.Hindrances, func(h account.Hindrance) string { return h.Move.Capital }))
 	answers, named := w.answersAgainst(p)
 	named = append(named, w.Book.Awaited(p)...) // their consent is not missing: see silenceLines
 	// A list of missing consents is whole, or it would blame only those that it names.
 	listsOthers := len(answers) > 0 || len(Without(v.Tally.Absent, slices.Concat(named, p.With(account.KeptOut)))) > 0
-	if !w.InRows || p.Cause != account.Parties && !listsOthers {
+	if p.Cause != account.Parties && !listsOthers {
 		named = append(named, p.With(account.KeptOut)...) // the sentence about the fault has them
 	}
 	conditional := v.Conditional
@@ -229,20 +184,22 @@ func (w Words) WhyNotAdopted(p *account.Plan, failed []string) []Line {
 	}
 	blameless := slices.Concat(failed, p.Excused)
 	var refusals, missing []string
-	var rule, closed []Line
+	var closed []Line
 	for _, r := range v.Because {
 		f := cmp.Or(r.Facts, &terms.ReasonFacts{})
 		if f.Rule != nil {
-			rule = []Line{{Text: "The plan passes if " + w.Rule(RemainingRule(p, f.Rule)) + ".", Kind: AboutRule}}
+			rule = "The plan passes if " + w.Rule(RemainingRule(p, f.Rule)) + "."
 		}
 		switch {
 		case r.Kind == terms.ReasonNoQuorum:
 			if len(Without(r.Capitals, prevented)) > 0 { // else another line names the moves
-				closed = append(closed, Line{Text: w.Reason(v.ID, &r), Machine: true})
+				closed = append(closed, Line{Text: w.Reason(v.ID, &r), Machine: true, Kind: AboutWhy})
 			}
 		case r.Kind == terms.ReasonWindow:
-			if !w.InRows || f.Closed == terms.ClosedByCall { // a row shows a deadline, but a caller has a part in the outcome
-				closed = append(closed, Line{Text: w.Reason(v.ID, &r), Kind: aboutRefusal})
+			if f.Closed == terms.ClosedByCall { // a caller has a part in the outcome
+				closed = append(closed, Line{Text: w.Reason(v.ID, &r), Kind: AboutWhy})
+			} else {
+				deadline = w.Reason(v.ID, &r)
 			}
 			missing = append(missing, w.missing(p, Without(f.Absent, named), blameless, ", either.")...)
 		case r.Facts != nil && r.Kind == terms.ReasonMissing && !f.Abstained:
@@ -255,25 +212,7 @@ func (w Words) WhyNotAdopted(p *account.Plan, failed []string) []Line {
 			refusals = append(refusals, w.Reason(v.ID, &r))
 		}
 	}
-	var lines []Line
-	for _, s := range slices.Concat(refusals, answers, missing) {
-		lines = append(lines, Line{Text: s, Kind: aboutRefusal})
-	}
-	return slices.Concat(lines, rule, closed)
-}
-
-// Refusals returns the sentences that say why a plan has not passed or, if these are many, its rule.
-// Like [Words.Book], it is for Parley's own packages.
-func (w Words) Refusals(p *account.Plan) []Line {
-	const most = 3
-	byKind := map[LineKind][]Line{}
-	for _, l := range w.WhyNotAdopted(p, nil) {
-		byKind[l.Kind] = append(byKind[l.Kind], l)
-	}
-	if len(byKind[aboutRefusal]) > most {
-		return byKind[AboutRule]
-	}
-	return byKind[aboutRefusal]
+	return append(linesOf(AboutWhy, slices.Concat(refusals, answers, missing)...), closed...), rule, deadline
 }
 
 // Without returns the ids that are not among the others.

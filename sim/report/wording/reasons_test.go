@@ -1,12 +1,14 @@
 package wording_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
@@ -54,7 +56,8 @@ func TestReasons(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, noMachines := range []bool{false, true} {
-			got := reporttest.Story(t, &report.Run{Scenario: s, Seed: s.Seed, On: r.On, Report: r, NoMachines: noMachines}, report.Options{Width: 1000})
+			ending := report.Plans(&report.Run{Report: r, NoMachines: noMachines})[0]
+			got := wording.Clean(fmt.Sprint(wording.TextsOf(ending.Lines), ending.Steps))
 			want := c.want
 			if noMachines {
 				want = unnamed.Replace(want)

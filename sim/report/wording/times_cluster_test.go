@@ -50,7 +50,7 @@ horizon: 3d
 	const clock = "file's day 1 00:00 is 2031-05-06 14:24 UTC on the cluster"
 	for isVerbose, texts := range map[bool][]string{
 		false: {clock, "YES day 1 North", "day 2 23:59 South", "until the end of day 5"},
-		true:  {clock, "Day 1 00:00 truce", "Day 2 23:59 South"},
+		true:  {clock, "YES day 1 North", "day 2 23:59 South"},
 	} {
 		run := reporttest.NewRun(r)
 		run.Verbose = isVerbose

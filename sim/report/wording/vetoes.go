@@ -42,8 +42,29 @@ func (w Words) vetoedBy(stored terms.Outcome, capitals []string) string {
 
 // Blockers says who stands in the way of a plan, without their reasons, in one sentence for each kind of answer.
 func (w Words) Blockers(p *account.Plan) []string {
-	blocking := slices.DeleteFunc(slices.Clone(p.Present().Answers), func(a account.Answer) bool { return !p.IsBlockedBy(a.Capital) })
-	return terse.Each(w.groupsOf(blocking), func(g positionGroup) string { return w.ListAll(g.capitals) + " " + g.did + "." })
+	return terse.Each(w.blockingGroups(p), func(g positionGroup) string { return w.ListAll(g.capitals) + " " + g.did + "." })
+}
+
+// MainBlockers is like [Words.Blockers], for a headline. If some capitals have refused, it leaves out the others.
+// The caller words each group.
+func (w Words) MainBlockers(p *account.Plan, word func(capitals []string, did string) string) []string {
+	groups := w.blockingGroups(p)
+	if refusing := terse.Filter(groups, func(g positionGroup) bool { return g.refuses }); len(refusing) > 0 {
+		groups = refusing
+	} else if p.View.Outcome == terms.Open || p.NeededNoMoreAnswers() { // those without a vote have stopped nothing
+		groups = terse.Filter(groups, func(g positionGroup) bool { return g.position == Left || g.position == Expelled })
+	}
+	return terse.Each(groups, func(g positionGroup) string {
+		if p.Answer(g.capitals[0]).Attempt() == account.AttemptOtherText && !g.refuses { // that answer has not decided
+			g.did = fmt.Sprint(w.positionOf(account.Answer{Is: account.None}).did, " on version ", p.View.Version)
+		}
+		return word(g.capitals, g.did)
+	})
+}
+
+func (w Words) blockingGroups(p *account.Plan) []positionGroup {
+	answers := p.Present().Answers
+	return w.groupsOf(terse.Filter(answers, func(a account.Answer) bool { return p.IsBlockedBy(a.Capital) }))
 }
 
 func (w Words) hasNoVeto(who []string) string {
@@ -79,16 +100,11 @@ func (w Words) EndedAnswer(x *account.EndedAnswer, v *terms.PlanView) string {
 	return w.Its([]string{x.Capital}) + " " + MoveNoun(m) + terse.Only(x.Version < v.Version, toVersion(m, x.Version))
 }
 
-// uncounted names the last answers that the adoption of a plan did not count.
-func (w Words) uncounted(p *account.Plan) []string {
+// whyAdopted names the noes that the adoption of a plan did not count, and the departures that it needed.
+func (w Words) whyAdopted(p *account.Plan) (lines []string) {
 	if w.Omitted != nil { // the caller tells the attempts that a signature proves
 		return nil
 	}
-	return append(w.departures(p), w.overriddenNoes(p)...)
-}
-
-// WhyAdopted is like uncounted, but names only the departures that the adoption needed.
-func (w Words) WhyAdopted(p *account.Plan) (lines []string) {
 	for _, capital := range w.Book.NeededDepartures(p) {
 		lines = append(lines, w.departure(*p.Answer(capital), p.View))
 	}

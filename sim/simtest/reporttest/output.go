@@ -24,7 +24,7 @@ func Text(t testing.TB, run *report.Run, o report.Options) string {
 	return b.String()
 }
 
-// Story returns the text of a run in sentences.
+// Story returns the text of a run with nothing folded.
 func Story(t testing.TB, run *report.Run, o report.Options) string {
 	t.Helper()
 	verbose := *run
@@ -34,7 +34,7 @@ func Story(t testing.TB, run *report.Run, o report.Options) string {
 
 // Unwrapped returns the text of a report with one sentence on each line.
 func Unwrapped(t *testing.T, run *report.Run) string {
-	return Story(t, run, report.Options{Width: 10_000})
+	return Story(t, run, report.Options{Width: 1000})
 }
 
 // Printed returns the report of a run, and its last line.

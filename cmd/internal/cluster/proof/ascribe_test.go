@@ -249,7 +249,7 @@ var claims = []struct {
 	{regexp.MustCompile(`@[^;]* voted after the vote`), []terms.Verb{terms.VerbConsent, terms.VerbObject, terms.VerbVeto, terms.VerbAbstain}},
 	{regexp.MustCompile(`@[^;]* objected|@'s (objection|veto)`), []terms.Verb{terms.VerbObject, terms.VerbVeto}},
 	{regexp.MustCompile(`@[^;]* abstained|@'s abstention`), []terms.Verb{terms.VerbAbstain}},
-	{regexp.MustCompile(`@ (was bound until|denounced)|@[^.]* quit`), []terms.Verb{terms.VerbDenounce}},
+	{regexp.MustCompile(`; @ (only )?until|@ denounced|@[^.;]* quit`), []terms.Verb{terms.VerbDenounce}},
 	{regexp.MustCompile(`@ accuses`), []terms.Verb{terms.VerbReport}},
 	// These say what the rules or the others did, or that something is not signed.
 	{regexp.MustCompile(`^(It (binds|bound)|Stage|Silence counted|A vote from|A move by|NOT PROVED: that @ (missed|allowed))|@[^;]* had no vote recorded|accuses @|only [^.]*@[^.]* left|^Move \d+ (expels|admits|readmits) @[^@]*$|^@( \(expelled\))? does not vouch for any moves`), nil},

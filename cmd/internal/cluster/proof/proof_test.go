@@ -151,9 +151,8 @@ func TestWhatBecameOfAnAgreement(t *testing.T) {
 	}
 	want := `  truce: ADOPTED, IN FORCE until 1970-01-11 00:00.
     Version 2 was adopted on 1970-01-01 00:00, with the consent of Kyiv and Moscow; in force immediately.
-    It binds Kyiv and London.
+    It binds Kyiv and London; Moscow until 1970-01-01 00:00: it quit.
     London voted after the vote had closed.
-    Moscow was bound until 1970-01-01 00:00: it quit.
     Terms:
       force: A coalition
     Provisions:

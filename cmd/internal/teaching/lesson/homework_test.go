@@ -124,7 +124,7 @@ func TestRunsAdviseNothingForbidden(t *testing.T) {
 		if namesKey {
 			t.Errorf("the run of %s warns: %v", l.ID, warnings)
 		}
-		for _, step := range report.Steps(run) {
+		for _, step := range report.Captions(run) {
 			if strings.Contains(step.Text, "answers_wait") {
 				t.Errorf("the run of %s says: %s", l.ID, step.Text)
 			}

@@ -171,7 +171,7 @@ func TestFacts(t *testing.T) {
 				t.Fatal(err)
 			}
 			var steps strings.Builder
-			for _, step := range report.Steps(&report.Run{Scenario: s, Seed: seed, On: r.On, Report: r}) {
+			for _, step := range report.Captions(&report.Run{Scenario: s, Seed: seed, On: r.On, Report: r}) {
 				fmt.Fprintf(&steps, "day %d: %s", wording.WordsIn(s).Day(step.At), step.Text)
 				for _, line := range step.Lines {
 					steps.WriteString(" " + line.Text)

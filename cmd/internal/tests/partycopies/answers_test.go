@@ -16,7 +16,7 @@ script:
   - {at: 4d, object: truce, by: isle}
 `), "south")
 	wantAll(t, outputs["md"], "South vetoed it on day 2 (version 1 of 2) && South consented on day 4 && contains nobody’s limits")
-	wantAll(t, outputs["run"], "All members have voted, so the vote closes.")
+	wantAll(t, outputs["run"], "all members have voted")
 }
 
 func TestANoThatMakesAQuorumIsNotTheLastAnswer(t *testing.T) {
@@ -26,5 +26,5 @@ procedure: {rule: {yes: 1, quorum: 2}, window: 5d}
 plans: {truce: {terms: {buffer: 20 km}}}
 script: [{at: 0h, propose: truce, by: north}, {at: 1d, object: truce, by: south}]
 `), "south")
-	wantAll(t, outputs["run"], "Adopted on day 2 && !All members have voted")
+	wantAll(t, outputs["run"], "Adopted on day 2 && !all members have voted")
 }

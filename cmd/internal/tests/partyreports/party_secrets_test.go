@@ -99,7 +99,7 @@ func TestVersionOfAPartyKeepsOthersSecrets(t *testing.T) {
 		if answers(x) != answers(y) {
 			return
 		}
-		if !reflect.DeepEqual(report.Steps(x), report.Steps(y)) {
+		if !reflect.DeepEqual(report.Captions(x), report.Captions(y)) {
 			told++
 		}
 		if d := reporttest.FirstDifference(everythingFor(t, x, party), everythingFor(t, y, party)); d != "" {

@@ -104,7 +104,7 @@ func blockersOf(t *testing.T, story string) (all [][]string) {
 		check("the briefing", inBriefing)
 
 		var ending string
-		for _, l := range words.EndingOf(told, nil, nil).Lines {
+		for _, l := range words.EndingOf(told, wording.Circumstances{}).Lines {
 			ending += l.Text + " "
 		}
 		blamed := slices.Concat(told.With(account.KeptOut), lostConsents(r, v))

@@ -113,7 +113,7 @@ func TestBoard(t *testing.T) {
 		"no limits": {limits("consent", "object"), "answer:  ", "verdict: South would refuse."},
 		"two are late": {signed + "plans: {truce: {steps: {guns: {by: north, within: 14d}, tanks: {by: south, within: 14d}}}}\nscript: [" + proposal + "]\n",
 			"answer: “truce” would be in force.", "North was late with “guns”. South was late with “tanks”.", "[guns North", "[tanks South"},
-		"one quits": {signed + "plans: {truce: }\nscript: [" + proposal + ", {at: 3d, denounce: truce, by: south}]\n", "“truce” would be adopted, and collapse.", "heads: North its own paper | South quit", "It bound North and South."},
+		"one quits": {signed + "plans: {truce: }\nscript: [" + proposal + ", {at: 3d, denounce: truce, by: south}]\n", "“truce” would be adopted, and collapse.", "heads: North its own paper | South quit", "It bound North; South until"},
 		"two plans": {signed + "plans: {peace: , truce: , spare: }\nscript: [{at: 0h, propose: peace, by: south}, {at: 1d, object: peace, by: north}, {at: 2d, propose: truce, by: north}]\n",
 			"tabs: peace REJECTED North objects | truce WOULD BE ADOPTED | spare NOT PROPOSED", "open: truce", "story: North proposes the plan. | South accepts. (automatic)\n"},
 		"no plan":      {"scenario: s\ncapitals: {north: , south: }\n", "verdict: Nobody has proposed anything."},

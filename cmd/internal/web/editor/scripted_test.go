@@ -114,7 +114,7 @@ func TestBothTabsTellOneRun(t *testing.T) {
 		texts = append(texts, drawPact(t, rand.New(rand.NewPCG(seed, 0))))
 	}
 	dated := regexp.MustCompile(`(adopted|rejected|lapsed|expired) on day \d+`)
-	ofAnotherRun := regexp.MustCompile(`without the crash, the plan would [^.]*\.`)
+	ofAnotherRun := regexp.MustCompile(`without the crash, (the plan|v\d) would [^.]*\.`)
 	e, compared := newEngine(), 0
 	for _, text := range texts {
 		facts, outcome := factsOfBar(ask(t, e, "play", object{"text": text}))

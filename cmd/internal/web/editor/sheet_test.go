@@ -86,7 +86,7 @@ func TestTheFormKeepsAPartitionWhole(t *testing.T) {
 
 func TestAHeadlineIsFairToBothSides(t *testing.T) {
 	for id, want := range map[string]string{
-		"moscow-red-line":   "Lapsed. Kyiv held back consent. Moscow had refused an earlier version.",
+		"moscow-red-line":   "Lapsed. Kyiv held back consent. Moscow had opposed an earlier version.",
 		"washington-august": "Lapsed. Moscow tried to consent after the vote had closed.",
 	} {
 		_, text, _ := scenarios.Open(id)

@@ -52,7 +52,7 @@ func TestComparisons(t *testing.T) {
 		"a fault, and a difference that does not matter": {vetoed,
 			strings.Replace(vetoed, "day 1 06:00", "day 1 07:00", 1) + "  - {at: day 8 10:00, isolate: ash}\n", []string{
 				"1 of 3 plans ends differently: border is vetoed on day 11 in a, but is adopted on day 11 in b.",
-				"The runs part on day 8, 10:00, with a fault that happens then only in b. Nodes isolated: Ash."}},
+				"The runs part on day 8, 10:00, with a fault that happens then only in b. Fault: Ash's node is isolated."}},
 		"a later deadline": {twoThirds + "  - {at: day 5, consent: truce, by: delhi}\n",
 			strings.Replace(twoThirds, "3d", "5d", 1) + "  - {at: day 5, consent: truce, by: delhi}\n", []string{
 				"truce lapses on day 4 in a, but is adopted on day 5 in b.",

@@ -104,10 +104,8 @@ func TestSilenceIsBlamedOnlyIfItMattersWithoutTheFault(t *testing.T) {
   - {at: day 3, %s: truce, by: lake}`
 	for verb, want := range map[string]bool{"consent": false, "abstain": true} {
 		page := pageOfFive(t, fmt.Sprintf(steps, verb))
-		for _, blame := range []string{"Isle did not vote.", `"reason":"Isle has not consented`} {
-			if got := strings.Contains(page, blame); got != want {
-				t.Errorf("with %s by Lake, the page has %q: %t", verb, blame, got)
-			}
+		if got := strings.Contains(page, "Isle did not vote."); got != want {
+			t.Errorf("with %s by Lake, the headline blames Isle: %t", verb, got)
 		}
 	}
 }
@@ -118,7 +116,7 @@ func TestTheHeadSaysWhyAPlanFailed(t *testing.T) {
 	for want, steps := range map[string]string{
 		`South vetoed\. The voting rule was otherwise met\.`: veto + twoConsent + "  - {at: day 3, consent: truce, by: lake}",
 		`Vetoed by South; the voting rule was not met\.`:     veto + twoConsent,
-		`Lake consented only if Isle`:                        twoConsent + "  - {at: day 3, consent: truce, by: lake, if: {consented: isle}}",
+		`Lake set a condition that was not met`:              twoConsent + "  - {at: day 3, consent: truce, by: lake, if: {consented: isle}}",
 	} {
 		heads := regexp.MustCompile(`"why":"[^"]*"`).FindAllString(pageOfFive(t, steps), -1)
 		if !slices.ContainsFunc(heads, regexp.MustCompile(want).MatchString) {

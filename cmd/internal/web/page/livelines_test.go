@@ -91,7 +91,7 @@ func TestLivePageGuessesNoCause(t *testing.T) {
 			plans = append(plans, part.Plans...)
 		}
 		last := plans[len(plans)-1]
-		want := "Lapsed. No vote from South has been recorded."
+		want := "Lapsed. South had no vote recorded."
 		if test.stage != "" {
 			want = "Adopted. Silence counted as consent."
 		}

@@ -170,7 +170,7 @@ script:
 	for _, c := range []struct{ script, want, not string }{
 		{"  - {at: 9d, consent: dam, by: south}", "South had a vote recorded too late.", "voted too late"},
 		{"  - {at: 1d, veto: dam, citing: height, by: south}\n  - {at: 2d, amend: dam, set: {height: high}, by: isle}",
-			"No vote from South has been recorded for version 2.", "South vetoed version 1."},
+			"South had no vote recorded on version 2.", "South vetoed version 1."},
 	} {
 		s, _ := scenarios.Parse("dam.yaml", []byte(talks+c.script))
 		r, err := sim.Play(t.Context(), s, sim.Options{On: sim.Direct})

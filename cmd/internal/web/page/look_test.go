@@ -53,9 +53,9 @@ func press(p *browser.Tab, key string) {
 func TestKeyboard(t *testing.T) {
 	p := browser.Open(t, savePage(t, "at=3", playLibrary(t, "one-month-truce"))+"?no-machines", wide, 900, false)
 	for _, c := range []struct{ key, clock, headline string }{
-		{"", "Day 1 · 17:20 · 2 of 16", "Stage 1 of 2: Paris vetoes."},
+		{"", "Day 1 · 17:20 · 2 of 16", "Stage 1 of 2: Paris vetoed."},
 		{"ArrowRight", "Day 1 · 23:00 · 3 of 16", "Stage 1 of 2: 1 of 3 has consented."},
-		{"ArrowLeft", "Day 1 · 17:20 · 2 of 16", "Stage 1 of 2: Paris vetoes."},
+		{"ArrowLeft", "Day 1 · 17:20 · 2 of 16", "Stage 1 of 2: Paris vetoed."},
 		{"Home", "Day 1 · 15:00 · 1 of 16", "Stage 1 of 2: 1 of 3 has consented."},
 		{"End", "Day 37 · 21:05 · the end", "Adopted. All five consented."},
 	} {

@@ -85,7 +85,7 @@ script:
   - {at: day 4, amend: truce, set: {guards: foreign}, by: north}
   - {at: day 4, consent: truce, by: isle}`)
 	p := browser.Open(t, savePage(t, "", run), 1366, 768, false)
-	mustShow(t, p, ".run-head .outcome", "South vetoed v1, which had the same guards.")
+	mustShow(t, p, ".run-head .outcome", "South vetoed truce v1, which had the same guards, but v3 was adopted without its consent.")
 }
 
 func TestTheHeadMentionsEveryVeto(t *testing.T) {

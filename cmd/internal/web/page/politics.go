@@ -167,7 +167,7 @@ func faultNote(p *account.Plan) string {
 
 // plan describes a plan.
 func (p *politics) plan(v *terms.PlanView, ending wording.PlanEnding) filmPlan {
-	f := filmPlan{K: p.k, Version: v.Version, Steps: ending.Steps, Lines: []wording.Line{}, Outcome: v.Outcome, DecidedAt: int64(v.DecidedAt), Moment: p.conference.Recorded(v)}
+	f := filmPlan{K: p.k, Version: v.Version, Steps: ending.Steps, Lines: []wording.Line{}, Outcome: v.Outcome, DecidedAt: int64(v.DecidedAt), Moment: p.conference.RecordedAs(v, &ending)}
 	f.Text = nil // the course has each version once
 	told := p.book().Plan(v)
 	f.ByFault, f.Attention = faultNote(told), needsAttention(told)
@@ -187,11 +187,11 @@ func (p *politics) plan(v *terms.PlanView, ending wording.PlanEnding) filmPlan {
 			f.Lines = append(f.Lines, wording.Line{Text: "The plan passes if " + wording.Clean(rule) + "."})
 		}
 	}
-	shown := slices.Concat(f.Tells, []wording.LineKind{wording.AboutText, wording.AboutTally}) // these have places of their own
+	shown := []wording.LineKind{wording.AboutText, wording.AboutTally} // these have places of their own
 	if v.Outcome == terms.Open {
 		shown = append(shown, wording.AboutRule)
 	}
-	for _, l := range ending.Lines {
+	for _, l := range f.Rest {
 		if l.Kind == wording.AboutVeto {
 			f.PassedOver = append(f.PassedOver, wording.Clean(l.Text))
 		} else if !slices.Contains(shown, l.Kind) {

@@ -3,8 +3,8 @@ package page
 import (
 	"fmt"
 	"slices"
-	"strings"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/explain/account"
@@ -70,23 +70,16 @@ func stageNumber(procedure *terms.Procedure, name string) int {
 // It leaves out the ended vetoes that the sentences about a missing veto holder recall.
 func (p *politics) vetoesOf(told *account.Plan) (ended, standing string) {
 	v := told.View
-	var past, present, overridden []string
+	var past, present []string
+	recalled := terse.Each(p.book().OverriddenVetoes(told), wording.VetoerOf)
 	for _, c := range p.stakes.vetoers(v.ID) {
 		id := p.conference.State.Charter().Capitals[c].ID
 		isRecalled := func(x account.PassedOver) bool { return x.Answer.Capital == id && x.Vetoed != nil }
-		stands := slices.ContainsFunc(v.Vetoes, func(veto terms.VetoView) bool { return veto.Capital == id })
-		x := p.book().VetoOfAdoptedText(told, id) // it can stand again in a stage that does not ask its capital
-		if stands && x == nil {
+		switch {
+		case slices.Contains(recalled, id), slices.ContainsFunc(told.PassedOver, isRecalled):
+		case slices.ContainsFunc(v.Vetoes, func(veto terms.VetoView) bool { return veto.Capital == id }):
 			present = append(present, id)
-			continue
-		}
-		if slices.ContainsFunc(told.PassedOver, isRecalled) {
-			continue
-		}
-		if x != nil { // "no longer stands" would suggest that the dispute is settled
-			overridden = append(overridden, fmt.Sprintf("%s vetoed v%d, which had the same %s.",
-				p.words.Name(id), x.Version, p.words.Terms(x.Unchanged)))
-		} else {
+		default:
 			past = append(past, id)
 		}
 	}
@@ -95,7 +88,6 @@ func (p *politics) vetoesOf(told *account.Plan) (ended, standing string) {
 	} else if past != nil {
 		ended = "Earlier vetoes by " + p.words.Amid(past) + " no longer stand."
 	}
-	ended = strings.TrimSpace(ended + " " + strings.Join(overridden, " "))
 	if present != nil {
 		standing = p.words.Do(present, "vetoed", "vetoed") + "."
 	}

@@ -133,12 +133,12 @@ func TestElectionStepByStep(t *testing.T) {
 	p := browser.Open(t, savePage(t, "", playExercise(t, "14-an-old-entry", "term.yaml")), wide, 900, false)
 	steps := browser.Eval[[]string](p, walk)
 	for _, want := range []string{
-		"Nodes restarted: Moscow.",
+		"Repair: Moscow's node restarts.",
 		"Moscow requests pre-votes",
 		"London would vote for Moscow: Moscow's last entry (term 3) is newer than its own (term 2). →",
 		"Moscow starts term 5 as a candidate",
 		"London votes for Moscow: Moscow's last entry (term 3) is newer than its own (term 2). →",
-		"Moscow's node is elected leader (Raft term 5), after ",
+		"Raft: Moscow's node is leader, term 5, after ",
 		"Moscow's commit index rises to 7: after ",
 	} {
 		i := slices.IndexFunc(steps, func(s string) bool { return strings.HasPrefix(s, want) })

@@ -46,7 +46,7 @@ type Moment struct {
 	Why      string `json:"why,omitempty"`      // what the headline says apart from Opening
 	Harmless string `json:"harmless,omitempty"` // the sentence of Reason which says that the faults changed no outcome
 
-	Tells []wording.LineKind `json:"-"` // the lines of the plan's ending that Reason has already
+	Rest []wording.Line `json:"-"` // the lines of the plan's ending that Reason lacks
 }
 
 // Party describes the answer of a capital to the text.

@@ -25,7 +25,7 @@ func wrapProse(words string, first, rest int) (lines []string) {
 	for _, line := range terse.Fill(strings.Split(words, " "), " ", first, rest) {
 		line = strings.ReplaceAll(strings.TrimPrefix(line, " "), "\u00a0", " ")
 		if text.Columns(line) > room {
-			line = ansi.Wrap(line, max(room, 2), "")
+			line = ansi.Wrap(line, max(min(room, rest), 2), "")
 		}
 		lines, room = append(lines, strings.Split(line, "\n")...), rest
 	}

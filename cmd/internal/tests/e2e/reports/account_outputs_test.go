@@ -64,7 +64,7 @@ func saysFaultDecided(ending string) bool {
 	return withoutFaults.MatchString(ending)
 }
 
-var withoutFaults = regexp.MustCompile(`Without [a-z ]+(?:\d+(?:(?:,| and) [a-z ]*\d+)*)?, (?:the plan|the agreement|different terms) would[^.]*`)
+var withoutFaults = regexp.MustCompile(`Without [a-z ]+(?:\d+(?:(?:,| and) [a-z ]*\d+)*)?, (?:the plan|the agreement|different terms|v\d) would[^.]*`)
 
 // checkSentences checks that a text gives no party another answer, and gives one to each party of the last stage.
 func checkSentences(t *testing.T, output, text string, v *terms.PlanView, want, recorded answers) {

@@ -250,8 +250,8 @@ func checkAllOutputs(t *testing.T, seed uint64, seen map[string]int) {
 			t.Fatal(err)
 		}
 	}
-	_, ending, _ := strings.Cut(full.String(), "What was agreed\n")
-	ending, _, _ = strings.Cut(ending, "\nWhat was expected")
+	_, ending, _ := strings.Cut(full.String(), "\nResult ")
+	ending, _, _ = strings.Cut(strings.Replace(ending, "\nVotes", "\n     ", 1), "\nLogs ")
 	inRun := new(*v)
 	if v.Outcome == terms.Open && v.Closes != 0 && v.Closes <= r.EndedAt { // the record alone does not show that
 		inRun.Outcome = "undecided"
@@ -264,13 +264,13 @@ func checkAllOutputs(t *testing.T, seed uint64, seen map[string]int) {
 	shown, live := pageMoments(t, r, ""), liveMoments(t, r)
 	top := checkTop(t, "the page", shown, inRun, want)
 	checkTop(t, "the live page", live, v, recorded)
-	for items, step := range report.StepsTogether(&run) {
+	for _, step := range report.Captions(&run) {
 		text := step.Text
 		for _, l := range step.Lines {
 			text += "\n" + l.Text
 		}
 		at := step.At
-		if events := items[len(items)-1].Events; len(events) > 0 { // without a quorum, a deadline is recorded later than it passed
+		if events := r.Timeline[step.Item].Events; len(events) > 0 { // without a quorum, a deadline is recorded later than it passed
 			at = events[len(events)-1].Time
 		}
 		checkSaid(t, "a step of run", text, r, at, true)
@@ -284,7 +284,7 @@ func checkAllOutputs(t *testing.T, seed uint64, seen map[string]int) {
 	checkMoments(t, "the page", shown, r, true)
 	checkMoments(t, "the live page", live, r, false)
 	for output, says := range map[string]bool{
-		"run":      saysFaultDecided(ending),
+		"run":      strings.Contains(ending, "CHANGED THE OUTCOME"),
 		"the rows": strings.Contains(rows.String(), "CHANGED THE OUTCOME"),
 		"--quiet":  becauseOfFault.MatchString(quiet.String()),
 		"the page": namesFault.MatchString(top.Headline) && saysFaultDecided(top.Reason),

@@ -67,7 +67,7 @@ func TestVerifySaysWhatKeysProve(t *testing.T) {
 
 	expect(1, []string{"verify", jump}, "NOT VALID", "move 4 is unsigned")
 	expect(1, []string{"record", jump}, "move 4 is unsigned")
-	expect(0, []string{"verify", file("later-moves.backup")}, "It binds North and Lake.", "it quit", "Lake joined the agreement", "IN FORCE until",
+	expect(0, []string{"verify", file("later-moves.backup")}, "It binds North and Lake; South until", "it quit", "Lake joined the agreement", "IN FORCE until",
 		"extension by 60 days", "South consented only if troops is pledged by Lake")
 }
 
