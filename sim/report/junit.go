@@ -18,7 +18,8 @@ import (
 // expectation and check. The properties of a suite have the state of each plan. An expectation or
 // check that did not hold is a failure. If nobody can say whether an expectation holds, for example
 // because there was no quorum, its test case is an error. If a run was not finished, its suite has
-// only one test case, with the error. If a run skipped faults, a test case that passed is marked as skipped. A failure or an error has its causes, and the output of a
+// only one test case, with the error. If a run skipped faults, a test case that passed is marked as skipped.
+// A failure or an error has its causes, and the output of a
 // suite has the technical causes of the whole run. No two suites have the same name.
 func JUnit(w io.Writer, runs []Run) error {
 	all := junit.Testsuites{Name: "parley"}

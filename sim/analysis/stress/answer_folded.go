@@ -75,6 +75,10 @@ func (r *Result) withoutOtherRounds(groups [][]*Finding) (kept [][]*Finding, rou
 			rounds[i] = append(rounds[i], f.worst().ID)
 		}
 	}
+	place := func(id string) int { return slices.IndexFunc(r.Plans, func(p Plan) bool { return p.ID == id }) }
+	for _, ids := range rounds {
+		slices.SortFunc(ids, func(a, b string) int { return place(a) - place(b) })
+	}
 	return kept, rounds
 }
 

@@ -40,3 +40,22 @@ script:
 	}
 	wantText(t, verbose, "truce is adopted with vetoed terms")
 }
+
+func TestTheRoundsThatOneFaultStopsShareACell(t *testing.T) {
+	file := `format: 2
+capitals: [a, b, c]
+procedure: {members: [a, b, c], rule: unanimous, window: day 3}
+script:
+  - {at: 0h, propose: op, by: a, repeat: 7, every: 1h}
+`
+	for _, round := range "1234567" {
+		file += "  - {at: day 2, consent: op-" + string(round) + ", by: [b, c]}\n"
+	}
+	r, verbose := stressed(t, file, quickly)
+	var short strings.Builder
+	if err := r.WriteText(&short, text.Options{Width: 1000}, ""); err != nil {
+		t.Fatal(err)
+	}
+	wantText(t, short.String(), "op-1 to op-7 lapsed")
+	wantText(t, verbose, "each of 7 plans (op-1 to op-7) lapses")
+}

@@ -9,6 +9,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/analysis/faultfile"
 	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/explain/overview"
 	"github.com/parley-sim/parley/sim/text"
 )
 
@@ -142,6 +143,9 @@ func (r *Result) outcomeCell(f *Finding) string {
 		return state(worst)
 	}
 	others := slices.DeleteFunc(f.namedChanges(), func(c Change) bool { return c.ID == worst.ID })
+	if len(others) >= mostNamed && len(r.foldedChanges(f)) == 1 { // all are rounds of one plan, and end alike
+		return overview.List(terse.Each(f.namedChanges(), func(c Change) string { return c.ID })) + " " + state(worst)
+	}
 	named := others
 	if len(others) >= mostNamed {
 		named = slices.DeleteFunc(slices.Clone(f.stopped), func(c Change) bool { return c.ID == worst.ID })
