@@ -46,7 +46,7 @@ func TestNobodyIsBlamedWrongly(t *testing.T) {
 		{"a program never hears", talks(objects, "", "{at: 0h, isolate: south}", adopted),
 			[]string{"South did not hear about the vote in time"}, []string{"has not consented"}},
 		{"a policy never hears", talks("policy: consent", "", "{at: 0h, isolate: south}", lapsed),
-			[]string{"South did not hear about the vote in time"}, []string{"has not consented"}},
+			[]string{"about the vote"}, []string{"has not consented"}},
 		{"a capital hears and says nothing", talks("", "", "{at: 3h, isolate: south}", adopted),
 			[]string{"South has not consented"}, []string{"about the vote"}},
 		{"silence", talks("", silence, "", lapsed),

@@ -45,7 +45,7 @@ func TestManyFailedPlansHaveAShortResult(t *testing.T) {
 		}
 		run.Verbose = true
 		whole := reporttest.Text(t, run, report.Options{Width: 200})
-		reporttest.WantOnce(t, whole, "expected aid-9 to be adopted", "aid-9 lapsed, because")
+		reporttest.WantOnce(t, whole, "Result aid-9 v1 LAPSED", "aid-9 lapsed, because")
 	}
 }
 

@@ -148,7 +148,7 @@ func liveMoments(t *testing.T, r *sim.Report) (all []recap.Moment) {
 	return all
 }
 
-var eitherWay = regexp.MustCompile(`The plan fails either way: [^.]*|but without [a-z, ]+ would have counted for version`)
+var eitherWay = regexp.MustCompile(`The plan fails either way: [^.]*|the outcome would be the same|but without [a-z, ]+ would have counted for version`)
 
 var voteRow = regexp.MustCompile(`(?m)^(Kyiv|Moscow|Paris) +(consent|veto|object|abstain|conditional|none)\b(.*)`)
 

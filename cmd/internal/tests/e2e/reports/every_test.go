@@ -63,7 +63,7 @@ var ruleCases = map[string]everyCase{
 	"weight":            {rule: "{weight: 4, of: votes}", run: "4 or more of the votes", why: "{weight: 3, of: votes}"},
 	"share":             {rule: "{share: 90%}", run: "90", why: "{share: "},
 	"consent_of":        {rule: "{consent_of: [north, south]}", run: "North and South consent", why: "consent_of: north"},
-	"no_objection_from": {rule: "{yes: 1, no_objection_from: [north, south]}, decides: at-close", run: "no objection from", why: "no_objection_from: north"},
+	"no_objection_from": {rule: "{yes: 1, no_objection_from: [north, south]}, decides: at-close", run: "North or South can veto", why: "no_objection_from: north"},
 	"unanimous":         {rule: "unanimous", run: "every member consents", why: "{all_but: 1}"},
 	"consensus":         {rule: "consensus, decides: at-close", run: "none objects", why: "{consensus_minus: 1}"},
 	"consensus_minus":   {rule: "{consensus_minus: 0}, decides: at-close", run: "at most 0", why: "{consensus_minus: 1}"},
@@ -133,7 +133,7 @@ func TestEveryVerbAndRule(t *testing.T) {
 				cmd := exec.CommandContext(t.Context(), "parley", append(strings.Fields(command), "--width", "400")...)
 				cmd.Stdin = strings.NewReader(file)
 				out, err := cmd.CombinedOutput()
-				answer := string(out)
+				answer := strings.Join(strings.Fields(string(out)), " ")
 				if strings.HasPrefix(command, "why") { // before its answer, why tells the story of the run
 					_, answer, _ = strings.Cut(answer, " if:")
 				}
