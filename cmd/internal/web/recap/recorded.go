@@ -50,10 +50,17 @@ func (c *Conference) RecordedAs(v *terms.PlanView, e *wording.PlanEnding) Moment
 		m.Opening, m.Why = "", m.Headline
 	}
 	m.Harmless = text.OneLine(e.Faults.Harmless)
-	lead := slices.Concat(c.lead(e), e.Faults.Sentences())
+	faults := e.Faults.Sentences()
+	if e.Faults.Changed != "" { // the headline has the cause in short, so the long form goes to the details
+		long := 1 + len(e.Faults.Lines)
+		m.Rest = terse.Each(faults[:long], func(s string) wording.Line { return wording.Line{Text: s, Machine: true} })
+		faults = faults[long:]
+	}
+	lead := slices.Concat(c.lead(e), faults)
 	untold := terse.Each(lead, func(s string) string { return terse.Only(!strings.Contains(clause, s), strings.TrimPrefix(s, clause)) })
 	m.Reason = text.OneLine(strings.Join(untold, " "))
-	m.Rest = terse.Filter(e.Lines, func(l wording.Line) bool { return l.Kind != wording.AboutFault && !slices.Contains(lead, l.Text) })
+	isUntold := func(l wording.Line) bool { return l.Kind != wording.AboutFault && !slices.Contains(lead, l.Text) }
+	m.Rest = append(m.Rest, terse.Filter(e.Lines, isUntold)...)
 	return m
 }
 

@@ -120,6 +120,12 @@ func checkTop(t *testing.T, output string, moments []recap.Moment, v *terms.Plan
 
 func pageMoments(t *testing.T, r *sim.Report, party string) []recap.Moment {
 	t.Helper()
+	return pagePlans[recap.Moment](t, r, party)
+}
+
+// pagePlans decodes the states of the plans on the page of a run.
+func pagePlans[T any](t *testing.T, r *sim.Report, party string) []T {
+	t.Helper()
 	var html strings.Builder
 	if err := page.Write(&html, "", &page.Run{Run: &trace.Run{Scenario: r.Scenario, Seed: r.Seed, On: r.On, Report: r}, For: party}); err != nil {
 		t.Fatal(err)
@@ -127,7 +133,7 @@ func pageMoments(t *testing.T, r *sim.Report, party string) []recap.Moment {
 	_, data, _ := strings.Cut(html.String(), `id="data"`)
 	data, _, _ = strings.Cut(data[strings.Index(data, ">")+1:], "</script>")
 	return fromJSON[struct {
-		Runs []struct{ Plans []recap.Moment }
+		Runs []struct{ Plans []T }
 	}](t, data).Runs[0].Plans
 }
 

@@ -2,6 +2,7 @@ package reports
 
 import (
 	"context"
+	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -33,9 +34,9 @@ func TestOneEnding(t *testing.T) {
 		r := playTalks(t, text, sim.Virtual)
 		terminal := reporttest.Text(t, &report.Run{Report: r}, reporttest.WideRows)
 		readers := map[string]string{"why": whyText(t, r, text)}
-		for _, m := range pageMoments(t, r, "") {
+		for _, m := range pagePlans[pageEnding](t, r, "") {
 			if m.Plan == "truce" {
-				readers["the page"] = m.Headline + m.Reason
+				readers["the page"] = fmt.Sprint(m)
 			}
 		}
 		told := endingLines(terminal, "truce")
@@ -59,6 +60,11 @@ func TestOneEnding(t *testing.T) {
 	if compared["Why"] == 0 || compared["Faults"] == 0 {
 		t.Errorf("compared %v, want lines of both kinds", compared)
 	}
+}
+
+type pageEnding struct {
+	Plan, Headline, Reason string
+	Lines                  []struct{ Text string }
 }
 
 // endingLines returns the lines "Why" of a plan and, if a fault changed its outcome, the lines "Faults".
