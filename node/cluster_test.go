@@ -163,7 +163,7 @@ func (c *cluster) reconnect() {
 	for a, from := range c.transports {
 		from.DisconnectAll()
 		for b, to := range c.transports {
-			if a != b && !c.cuts[[2]string{a, b}] {
+			if !c.cuts[[2]string{a, b}] {
 				from.Connect(raft.ServerAddress(b), to)
 			}
 		}

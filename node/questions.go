@@ -31,6 +31,8 @@ func (n *Node) answerQuestion(from string, body []byte) (answer []byte, isQuesti
 	switch {
 	case bytes.HasPrefix(body, []byte(clocksForm+"\n")):
 		return n.clock.encode(), true
+	case bytes.HasPrefix(body, []byte(goneForm+"\n")):
+		return n.answerGone(body), true
 	case !bytes.HasPrefix(body, []byte(fetchForm+"\n")):
 		return nil, false
 	}
