@@ -60,7 +60,8 @@ func TestLessThanAMajorityNeverDeposesALeader(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 1))
 			ids, followers, majority := votersAndObserver(r)
-			witnesses := append(someOf(r, followers, majority-1), "o")
+			r.Shuffle(len(followers), func(i, j int) { followers[i], followers[j] = followers[j], followers[i] })
+			witnesses := append(slices.Clone(followers[:majority-1]), "o")
 			c := probingCluster(t, ids, witnesses, someOf(r, followers, 1))
 			defer c.stop()
 			before := c.nodes["a"].Stats().RaftTerm

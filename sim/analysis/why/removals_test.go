@@ -36,7 +36,7 @@ func overdetermined(seed uint64) (talks, faults string) {
 
 func TestIfAPlanEndsAsAskedWithoutFaultsTheirRemovalIsListed(t *testing.T) {
 	checked := 0
-	for _, seed := range depth.Seeds[uint64](80) {
+	for seed := uint64(0); seed < depth.Cases[uint64](80) || checked == 0 && seed < 80; seed++ {
 		talks, faults := overdetermined(seed)
 		player := testPlayer{t, sim.Virtual}
 		outcomes := func(text string) map[string]terms.Outcome {

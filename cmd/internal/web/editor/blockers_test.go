@@ -14,6 +14,7 @@ import (
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/analysis/sweep"
 	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/explain/replay"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 	"github.com/parley-sim/parley/sim/simtest/grown"
@@ -24,7 +25,11 @@ import (
 func TestAllOutputsNameTheSameBlockers(t *testing.T) {
 	for _, seed := range depth.Seeds(uint64(100)) {
 		for _, story := range []string{grown.Several(seed + 1), grown.Overlapping(seed)} {
-			blockersOf(t, []string{story, withPolicies(story), story + "answers_wait: false\n"}[seed%3])
+			story = []string{story, withPolicies(story), story + "answers_wait: false\n"}[seed%3]
+			if s, err := scenarios.Parse("talks.yaml", []byte(story)); err == nil && replay.Raft(nil).Check(t.Context(), s) != nil {
+				continue // it has a veto by a capital that has none, so no command plays it
+			}
+			blockersOf(t, story)
 		}
 	}
 }

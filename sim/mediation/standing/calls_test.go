@@ -1,4 +1,4 @@
-package feasible_test
+package standing
 
 import (
 	"testing"
@@ -7,7 +7,6 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
-	"github.com/parley-sim/parley/sim/mediation/standing"
 	"github.com/parley-sim/parley/sim/policy"
 )
 
@@ -38,7 +37,7 @@ script: [{at: day 1, propose: truce, by: a}, {` + when + `, call: truce, by: a}]
 			if err != nil {
 				t.Fatal(err)
 			}
-			book := standing.After(s, r)
+			book := After(s, r)
 			outcome := book.State.Plans()[0].Outcome
 			vote := feasible.NewVote(s, "truce", &s.Charter.Procedures[0], book.Calls["truce"])
 			passes := vote.Passes(nil, func(int) policy.Stance { return policy.Accepts })
