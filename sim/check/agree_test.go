@@ -39,7 +39,8 @@ func TestAgree(t *testing.T) {
 	for _, name := range slices.Sorted(maps.Keys(counts)) {
 		t.Log(counts[name], name)
 	}
-	for _, name := range []string{"periods kept", "periods missed", "deadlines moved", "parts of a duty that do not count", "reports denied"} {
+	for _, name := range []string{"periods kept", "periods missed", "deadlines moved", "parts of a duty that do not count", "reports denied",
+		"events admitted", "events expelled", "events seated", "plans adopted by other voters"} {
 		if *conferences >= 1000 && counts[name] == 0 {
 			t.Errorf("the random conferences have no %s", name)
 		}
@@ -76,12 +77,19 @@ func playRandom(data []byte, counts map[string]int) string {
 		if len(p.world.plans) == len(planIDs) && !slices.ContainsFunc(p.world.plans, (*plan).isUnfinished) {
 			break
 		}
-		moves = append(moves, g.move(c, p.world))
-		if fault := p.play(moves[len(moves)-1]); fault != "" {
-			return cmp.Or(shrink(c, moves), fault+"\n"+p.transcript(c, len(moves)-1))
+		next := []terms.Move{g.move(p.world.charter, p.world)}
+		if g.changesMembers && g.chance(15) {
+			next = g.motion(p.world)
+		}
+		for _, m := range next {
+			moves = append(moves, m)
+			if fault := p.play(m); fault != "" {
+				return cmp.Or(shrink(c, moves), fault+"\n"+p.transcript(c, len(moves)-1))
+			}
 		}
 	}
 	p.addCounts(counts)
+	p.addMemberCounts(counts)
 	return ""
 }
 
@@ -108,7 +116,11 @@ func (p *pair) play(m terms.Move) string {
 	if fault := p.world.applyEntry(&terms.Entry{Index: uint64(len(p.moves) + 1), RaftTerm: 1, Move: m, Result: r}); fault != "" {
 		return fault
 	}
-	return p.world.compare(p.state.Plans())
+	voters := ""
+	if m.Verb == terms.VerbAdmit || m.Verb == terms.VerbExpel {
+		voters = difference("new plans", reflect.ValueOf(p.world.seats.voting), reflect.ValueOf(p.state.Voting()))
+	}
+	return cmp.Or(voters, p.world.compare(p.state.Plans()))
 }
 
 // shrink removes moves, and fields of moves, while the two evaluations still differ. It returns the

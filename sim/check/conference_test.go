@@ -36,6 +36,8 @@ type generator struct {
 	slow  bool          // lengths are often months, and weeks pass between moves
 	focus focus
 	old   bool // the conference is held under edition 2 of the rules
+
+	changesMembers bool
 }
 
 // upTo returns a random number from 0 to n.
@@ -200,6 +202,9 @@ func (g *generator) charter() *terms.Charter {
 			}
 		}
 		c.Procedures = append(c.Procedures, p)
+	}
+	if g.changesMembers = g.chance(35); g.changesMembers && g.chance(30) {
+		c.Membership = new(g.rule(ids, 1))
 	}
 	return c
 }
@@ -457,7 +462,10 @@ func (g *generator) move(c *terms.Charter, w *world) terms.Move {
 	for _, x := range c.Capitals {
 		ids = append(ids, x.ID)
 	}
-	voters := slices.DeleteFunc(slices.Clone(ids), func(id string) bool { return id == "o" })
+	voters := slices.DeleteFunc(slices.Clone(ids), func(id string) bool { return c.Capital(id).Role == terms.Observer })
+	if g.changesMembers && c.Capital("m") == nil && g.chance(10) { // a move can name a capital before its admission
+		ids, voters = append(ids, "m"), append(voters, "m")
+	}
 	m := terms.Move{Capital: g.pickOne(ids), Plan: g.pickOne(planIDs)}
 	var p *plan
 	if len(w.plans) > 0 && g.chance(85) {
