@@ -30,6 +30,8 @@ type env struct {
 	hasNodes    bool
 	skipsFaults bool
 
+	changesMembers bool // see [model.Scenario.ChangesMembers]
+
 	now terms.Instant // scenario time; only runner.advanceTo sets it
 
 	// Only the recorder changes these and report.Record. Without Raft, the direct world applies the moves to state.
@@ -52,6 +54,9 @@ func (en *env) firstVoter() *capital {
 	return en.capitals[slices.IndexFunc(en.capitals, func(c *capital) bool { return c.votes })]
 }
 
+// isMember reports whether the record has a capital as a member. A live cluster refuses for itself those that it has expelled.
+func (en *env) isMember(id string) bool { return !en.changesMembers || en.state.IsMember(id) }
+
 // progressed tells the watchdog that the run still makes progress. The watchdog ends runs that
 // hang.
 func (en *env) progressed() {
@@ -72,7 +77,7 @@ func (en *env) progressOf(plan string) hold.Progress {
 	if v == nil {
 		return hold.Progress{}
 	}
-	stages := en.scenario.Charter.Procedure(v.Procedure).Stages
+	stages := en.scenario.Charter.ProcedureOf(v).Stages
 	stage := slices.IndexFunc(stages, func(s terms.Stage) bool { return s.Name == v.Stage })
 	p := hold.Progress{Version: v.Version, Phase: hold.Over, Stage: stage}
 	switch v.Outcome {
@@ -129,7 +134,7 @@ func (en *env) isOverdue(plan string) bool {
 	if v == nil || v.Outcome != terms.Open {
 		return false
 	}
-	return slices.ContainsFunc(en.scenario.Charter.Procedure(v.Procedure).Stages, func(s terms.Stage) bool {
+	return slices.ContainsFunc(en.scenario.Charter.ProcedureOf(v).Stages, func(s terms.Stage) bool {
 		return s.Name == v.Stage && s.Closes != 0 && s.Closes < v.Opened && v.Closes == v.Opened
 	})
 }
@@ -137,7 +142,7 @@ func (en *env) isOverdue(plan string) bool {
 // stageOf returns the first stage that asks the capital of an answer. It returns -1 if none does, or for another move.
 func (en *env) stageOf(m *terms.Move) int {
 	charter, v := &en.scenario.Charter, en.state.Outline(m.Plan)
-	procedure := charter.Procedure(v.Procedure)
+	procedure := charter.ProcedureOf(v)
 	for i, s := range procedure.Stages {
 		if m.IsAnswer() && slices.Contains(slices.Concat(s.Members, charter.Holders(procedure, i, v.Terms)), m.Capital) {
 			return i

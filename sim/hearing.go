@@ -59,7 +59,7 @@ func (h *hearing) noteUnheard(until terms.Instant) {
 				h.stopWaiting(func(x *unaware) bool { return x.Plan == e.Plan })
 			}
 			for _, c := range h.capitals {
-				if opens && h.machines.journal.appliedBy(c) < entry.Index {
+				if opens && h.isMember(c.id) && h.machines.journal.appliedBy(c) < entry.Index {
 					h.waiting = append(h.waiting, unaware{c, entry.Index, Unheard{Capital: c.id, Plan: e.Plan, Opened: e.Time}})
 				}
 			}

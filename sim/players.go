@@ -56,7 +56,7 @@ func (pl *players) consultPolicies() {
 		if c.bargainer != nil {
 			pl.consultBargainer(c)
 		}
-		if c.policy == nil || c.machine == nil {
+		if c.policy == nil || c.machine == nil || !pl.isMember(c.id) {
 			continue
 		}
 		if pl.skipsFaults && !pl.hasWork(c) {
@@ -123,10 +123,12 @@ func (pl *players) mayHaveNewTasks(c *capital, moves uint64) bool {
 
 // reply makes the move that a capital's policy now chooses for a task, unless the capital's queue
 // already has a move on the same plan. If the machine is down, the policy is asked again after the
-// restart.
+// restart, and if the capital is expelled, after it is admitted again.
 func (pl *players) reply(c *capital, t policy.Task) {
-	if c.machine == nil {
-		pl.dropReply(c, t)
+	if isMember := pl.isMember(c.id); c.machine == nil || !isMember {
+		if isMember {
+			pl.dropReply(c, t)
+		}
 		delete(c.tasks, t.Matter)
 		c.movesWhenAsked = 0
 		return

@@ -98,7 +98,7 @@ func (sub *submitter) refuseLate(c *capital, p *pending) bool {
 func (sub *submitter) outdateTries(late *capital) {
 	for _, c := range sub.clockKeepers() {
 		hasNoTry := len(c.queue) == 0 || c.queue[0].number == 0 && c.queue[0].result == nil
-		if hasNoTry && sub.machines.canRecord(c) && sub.tickClockAt(c, sub.beforeDeadlines(late)) {
+		if hasNoTry && sub.isMember(c.id) && sub.machines.canRecord(c) && sub.tickClockAt(c, sub.beforeDeadlines(late)) {
 			return
 		}
 	}

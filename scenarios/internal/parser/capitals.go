@@ -40,6 +40,9 @@ func (p *Parser) capitals(f syntax.Value) {
 		capital := p.capital(e.Key, e.Name, v.ValueOf(e))
 		capital.Weights = append(capital.Weights, strayWeights[e.Key]...)
 		c.Capitals = append(c.Capitals, capital)
+		if founder, given := v.ValueOf(e).Get("founder"); given && !p.Bool(founder) {
+			p.Scenario.Newcomers = append(p.Scenario.Newcomers, e.Key)
+		}
 	}
 	p.checkWeights(v)
 	if len(p.Broken) == 0 && !slices.ContainsFunc(c.Capitals, func(c terms.Capital) bool { return c.VotesInRaft() }) {

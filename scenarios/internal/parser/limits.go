@@ -18,10 +18,7 @@ const (
 func (p *Parser) checkPlayable(f syntax.Value) {
 	s := p.Scenario
 	if err := s.Charter.Validate(); err != nil {
-		if all, joined := err.(interface{ Unwrap() []error }); joined {
-			err = all.Unwrap()[0] // the others often follow from it
-		}
-		p.Reject(f.At("capitals").AtKey(), "%v", err)
+		p.Reject(f.At("capitals").AtKey(), "%v", firstError(err))
 	}
 	founding := terms.Move{Verb: terms.VerbCharter, Conference: s.ID, Time: s.Start, Charter: &s.Charter}
 	if b, err := founding.AsSubmission().Encode(); len(p.Problems) == 0 && (err != nil || len(b) > maxCharter) {
@@ -35,6 +32,14 @@ func (p *Parser) checkPlayable(f syntax.Value) {
 			}
 		}
 	}
+}
+
+// firstError returns the first of a charter's errors. The others often follow from it.
+func firstError(err error) error {
+	if all, joined := err.(interface{ Unwrap() []error }); joined {
+		return all.Unwrap()[0]
+	}
+	return err
 }
 
 // maxCharter is what fits into the first entry of the record, beside a key for each capital.

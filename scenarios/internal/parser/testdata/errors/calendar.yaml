@@ -34,7 +34,7 @@ plans: {truce: {steps: {guns: {by: parties, within: 3d, verified_by: ankara}}}}
 script:
   - {at: 1d, extend: gnus, by: kyiv} # error: unknown plan or obligation "gnus" … did you mean "guns"?
   - {at: 1d, confirm: guns, against: paris, by: ankara} # error: obligation "guns" is owed by kyiv and moscow, not paris; remove "against"
-  - {at: 1d, admit: oslo, by: kyiv} # error: capitals can be admitted or expelled only in a cluster
+  - {at: 1d, admit: oslo, by: kyiv} # error: unknown capital "oslo"
   - {at: 1d, suspend: truce, by: kyiv} # error: to suspend an agreement, give the plan a "notice" … docs/scenarios/how-do-i-say.md)
 ---
 terms: {sites: {set: [dams, ports]}} # error: a set must list capitals … dams: {flag: true} … docs/scenarios/how-do-i-say.md

@@ -1,5 +1,5 @@
 script:
-  - {at: 0h, by: paris} # error: the step has no move or fault (moves: propose, amend, consent, object, abstain, veto, lift, call, withdraw, pledge, unpledge, leave, return, report, denounce, extend, do, confirm, say; faults: cut, isolate, partition, slow, drop, heal, hold, release, crash, restart, wipe, chair, timeout, pause, resume, read, snapshot)
+  - {at: 0h, by: paris} # error: the step has no move or fault (moves: propose, amend, consent, object, abstain, veto, lift, call, withdraw, pledge, unpledge, leave, return, report, denounce, extend, do, confirm, say, admit, expel; faults: cut, isolate, partition, slow, drop, heal, hold, release, crash, restart, wipe, chair, timeout, pause, resume, read, snapshot)
   - {at: 0h, prpose: peace, by: paris} # error: script[1]: unknown step "prpose" … did you mean "propose"?
   - {at: 0h, propose: peace, consent: peace, by: paris} # error: script[2]: a step can have only one action, but this one has propose and consent; use a separate step for each
   - {propose: peace, by: paris}

@@ -1,0 +1,43 @@
+package model
+
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+)
+
+// MoveVerbs lists the moves that a script can make. Players and programs cannot admit or expel.
+func MoveVerbs() []terms.Verb { return append(terms.Verbs(), terms.VerbAdmit, terms.VerbExpel) }
+
+// ChangesMembers reports whether a capital can be outside the talks at some time of a run.
+func (s *Scenario) ChangesMembers() bool {
+	return len(s.Newcomers) > 0 || slices.ContainsFunc(s.Script, func(x Step) bool { return x.Subject() != "" })
+}
+
+// Founding returns the charter with which the record begins: that of the scenario, without the newcomers.
+func (s *Scenario) Founding() *terms.Charter {
+	if len(s.Newcomers) == 0 {
+		return &s.Charter
+	}
+	return s.Charter.Without(s.Newcomers)
+}
+
+// Subject returns the capital that a step admits or expels, or "".
+func (s Step) Subject() string {
+	if s.Move == nil {
+		return ""
+	}
+	return s.Move.Subject()
+}
+
+// SeatingOf returns how a step changes the voters of later plans, or nil if it does not. It is not a part of the
+// step's move, because a variant of the scenario can have other procedures.
+func (s *Scenario) SeatingOf(step *Step) *terms.Seating {
+	switch {
+	case step.Subject() == "" || step.KeepsVoters:
+		return nil
+	case step.Move.Verb == terms.VerbAdmit:
+		return &terms.Seating{Seats: s.Charter.SeatsOf(step.Subject())}
+	}
+	return &terms.Seating{}
+}
