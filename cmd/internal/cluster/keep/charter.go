@@ -10,10 +10,10 @@ import (
 )
 
 // addCharter adds the capitals, groups, terms and procedures. They come from the record, since a backup has no other file.
-func (m *mapping) addCharter(c *terms.Charter) {
+func (m *mapping) addCharter(c *terms.Charter, newcomers ...string) {
 	var capitals, groups, declared, procedures mapping
 	for _, x := range c.Capitals {
-		capitals.add(word(x.ID), capital(&x))
+		capitals.add(word(x.ID), capital(&x, slices.Contains(newcomers, x.ID)))
 	}
 	for _, x := range c.Groups {
 		groups.add(word(x.Name), words(x.Capitals))
@@ -30,7 +30,7 @@ func (m *mapping) addCharter(c *terms.Charter) {
 	m.addBlock("procedures", procedures)
 }
 
-func capital(c *terms.Capital) string {
+func capital(c *terms.Capital, isNewcomer bool) string {
 	var m, weights mapping
 	for _, w := range c.Weights {
 		weights.add(word(w.Name), scenarios.WriteNumber(w.Value))
@@ -39,6 +39,7 @@ func capital(c *terms.Capital) string {
 	m.add("role", terse.Only(c.Role != terms.Mediator, word(c.Role)))
 	m.add("weights", weights.String())
 	m.add("voter", terse.Only(c.NonVoter, "false"))
+	m.add("founder", terse.Only(isNewcomer, "false"))
 	return m.String()
 }
 

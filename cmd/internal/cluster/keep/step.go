@@ -24,6 +24,11 @@ func move(m *terms.Move, zone terms.Zone) (keys mapping) {
 	if m.Verb == terms.VerbSay {
 		return mapping{"say: " + scenarios.WriteText(m.Text)}
 	}
+	if id := m.Subject(); id != "" {
+		keys = mapping{string(m.Verb) + ": " + word(id), "change_voters: " + strconv.FormatBool(m.Seating != nil)}
+		keys.add("saying", word(m.Text))
+		return keys
+	}
 	subject := cmp.Or(m.Incident, m.Step, m.Plan, m.Term)
 	keys.add(string(m.Verb), cmp.Or(word(subject), "true"))
 	switch {

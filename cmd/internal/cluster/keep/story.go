@@ -31,7 +31,7 @@ type story struct {
 	lags     map[string]terms.Duration // by plan
 	lostAt   terms.Instant             // when the last move failed
 	crashed  []string
-	expelled map[string]bool // a script has no expulsions, so it would accept their moves
+	expelled map[string]bool // in a script, their nodes would not reach the record
 	refused  []*terms.Move   // without an entry; the simulator would accept them
 	stopped  []*terms.Move   // they failed because nodes were stopped, which is no fault
 	hasLost  map[seat]bool   // the capital's last vote on the plan was lost

@@ -21,8 +21,9 @@ type Typed struct {
 	Moves, Faults int            // repairs are no faults
 	Lost          int            // those of the moves that were not recorded
 	LeftOut       []*terms.Move  // no script can express them
-	LeftOutFaults []*model.Fault // wholly or in part, since they name a capital that was admitted later
+	LeftOutFaults []*model.Fault // wholly or in part, since they name a capital that the file lacks
 	Renamed       []Renamed
+	Inexpressible []string // the changes of members or voters that no file can express, each with the reason
 
 	stopped []*terms.Move // left out, since they failed only because nodes were stopped
 
@@ -61,9 +62,11 @@ func Cluster(record []terms.Entry, noted []notes.Note, written []model.Plan) (*T
 		s.acts[i].isLeftOut = a.isLeftOut || charter.Rules().HasOpenAgenda() && a.isRefusedByAgenda()
 	}
 	leaveOutBadReplacements(s.acts)
+	alignMotions(s.acts)
 	t := &Typed{LeftOut: s.refused, stopped: s.stopped, end: s.end, state: state, file: plansOf(s.acts, charter, written)}
 	dropImpossibleRivals(t.file, s.acts)
 	t.file.Charter.Procedures = withCallers(charter, record)
+	t.addNewcomers(s.acts)
 	t.noteEnds(tries, declare(t.file, s.acts))
 	reader := scenarios.NewWords(&t.file.Charter, t.file.Plans, incidentsIn(s.acts)...)
 	for _, a := range s.acts {
@@ -101,7 +104,7 @@ func incidentsIn(acts []act) (all []string) {
 
 func (t *Typed) takeFault(a act) {
 	whole := a.fault
-	a.fault = amongFounders(*whole, &t.file.Charter)
+	a.fault = amongListed(*whole, &t.file.Charter)
 	if a.fault == nil || Fault(a.fault) != Fault(whole) {
 		t.LeftOutFaults = append(t.LeftOutFaults, whole)
 	}
@@ -129,8 +132,10 @@ func (t *Typed) takeMove(a act, reader *scenarios.Words) {
 // canExpress reports whether a move can be a step of the file's script.
 func (t *Typed) canExpress(m *terms.Move, reader *scenarios.Words) bool {
 	switch {
-	case m.Verb == terms.VerbAdmit, m.Verb == terms.VerbExpel, t.file.Charter.Capital(m.Capital) == nil:
+	case t.file.Charter.Capital(m.Capital) == nil:
 		return false
+	case m.Subject() != "":
+		return t.canChange(m)
 	case m.Draft != nil && !t.hasText(m.Plan, m.Draft):
 		return false
 	}
@@ -188,7 +193,7 @@ func (t *Typed) Text(withVersions bool) string {
 	lines.add("title", word(title))
 	lines.addCalendar(c)
 	lines.add("horizon", span(t.horizon()))
-	lines.addCharter(c)
+	lines.addCharter(c, t.file.Newcomers...)
 	lines.addPlans(t.file)
 	lines.addBlock("script", t.script(withVersions))
 	lines.addBlock("expect", t.outcomes())
@@ -270,8 +275,8 @@ func (t *Typed) Omissions() (all []string) {
 	if len(t.LeftOut) > 0 {
 		all = append(all, "Omitted moves (refused, or not supported in scripts): "+nouns(t.LeftOut)+".")
 	}
-	if t.state.Voting() != nil {
-		all = append(all, "The cluster changed its voters, but the saved scenario keeps the original ones.")
+	for _, change := range t.Inexpressible {
+		all = append(all, "A scenario cannot express "+change+".")
 	}
 	if len(t.stopped) > 0 {
 		all = append(all, "Omitted moves (entered while nodes were stopped): "+nouns(t.stopped)+".")
@@ -279,7 +284,7 @@ func (t *Typed) Omissions() (all []string) {
 	if len(t.LeftOutFaults) > 0 {
 		faults := console.NamesOf(t.LeftOutFaults, func(f *model.Fault) string { return "{" + Fault(f) + "}" })
 		all = append(all, "In the saved scenario, "+
-			"these faults do not affect capitals that joined later: "+console.And(faults)+".")
+			"these faults do not affect capitals that it does not list: "+console.And(faults)+".")
 	}
 	return all
 }

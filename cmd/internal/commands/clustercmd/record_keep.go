@@ -137,6 +137,9 @@ func keepTyped(e *console.Env, c *cli.Context, from *typedSource) error {
 	if !out.Same {
 		verdict, status = "the result differs: "+out.Difference, sim.StatusFailed
 	}
+	if len(typed.Inexpressible) > 0 {
+		status = sim.StatusFailed
+	}
 	counts := text.Count(out.Moves, "move") + " and " + text.Count(out.Faults, "fault")
 	told := fmt.Sprintf("Saved %s with %s. When simulated, %s.\n", name, counts, verdict)
 	for _, x := range typed.Renamed {

@@ -7,9 +7,9 @@ import (
 	"github.com/parley-sim/parley/scenarios/model"
 )
 
-// amongFounders returns a fault without the capitals that were admitted later, since a scenario has no nodes for them.
+// amongListed returns a fault without the capitals that a charter lacks, since a scenario has no nodes for them.
 // It returns nil if nothing remains of the fault.
-func amongFounders(f model.Fault, charter *terms.Charter) *model.Fault {
+func amongListed(f model.Fault, charter *terms.Charter) *model.Fault {
 	if len(f.Capitals)+len(f.Links)+len(f.Sides) == 0 {
 		return &f
 	}
