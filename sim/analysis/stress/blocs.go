@@ -75,27 +75,28 @@ func answersOf(m *terms.Move) []string {
 // partitions returns the side without a quorum of each partition that is tried. It leaves out those that
 // other targets stand for: around one capital, and with a quorum on neither side.
 func (t *tester) partitions() (sides [][]string) {
-	add := func(side []string) {
+	add := func(side, voters []string) {
 		side = t.allBut(t.allBut(side)) // in the order of the file
 		isKnown := slices.ContainsFunc(sides, func(x []string) bool { return slices.Equal(x, side) })
-		if len(side) > 1 && !isKnown && t.hasQuorum(t.allBut(side)) {
+		if len(side) > 1 && !isKnown && hasQuorum(t.allBut(side), voters) {
 			sides = append(sides, side)
 		}
 	}
 	important := t.byImportance()
 	byImportance := func(a, b string) int { return slices.Index(important, a) - slices.Index(important, b) }
-	for _, bloc := range blocsIn(t.base.Record) {
-		add(t.allBut(bloc))
-		add(t.largestMinority(slices.SortedFunc(slices.Values(bloc), byImportance)))
-		slices.Reverse(bloc) // the last answers have the least time to spare
-		add(t.largestMinority(bloc))
+	for _, voters := range t.voterSets() {
+		for _, bloc := range blocsIn(t.base.Record) {
+			add(t.allBut(bloc), voters)
+			add(largestMinority(slices.SortedFunc(slices.Values(bloc), byImportance), voters), voters)
+			slices.Reverse(bloc) // the last answers have the least time to spare
+			add(largestMinority(bloc, voters), voters)
+		}
 	}
 	return sides
 }
 
 // largestMinority returns as many of some capitals as leave the others a quorum, the first ones first.
-func (t *tester) largestMinority(ids []string) (part []string) {
-	voters := t.voters()
+func largestMinority(ids, voters []string) (part []string) {
 	spare := (len(voters) - 1) / 2
 	for _, id := range ids {
 		switch {
@@ -108,9 +109,9 @@ func (t *tester) largestMinority(ids []string) (part []string) {
 	return part
 }
 
-func (t *tester) hasQuorum(side []string) bool {
-	inside := slices.DeleteFunc(t.voters(), func(id string) bool { return !slices.Contains(side, id) })
-	return len(inside) > len(t.voters())/2
+func hasQuorum(side, voters []string) bool {
+	inside := slices.DeleteFunc(slices.Clone(voters), func(id string) bool { return !slices.Contains(side, id) })
+	return len(inside) > len(voters)/2
 }
 
 func (t *tester) allBut(ids []string) (rest []string) {

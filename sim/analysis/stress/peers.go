@@ -24,7 +24,7 @@ func (t *tester) partOf(id string) string {
 // The model must have said so of the target.
 func (s *search) isCheckedByPeer() (bool, error) {
 	file := s.file.Scenario
-	if s.noSavings || file.HasFaults() || slices.ContainsFunc(file.Script, readsNodes) {
+	if s.noSavings || file.HasFaults() || file.ChangesMembers() || slices.ContainsFunc(file.Script, readsNodes) {
 		return false, nil
 	}
 	part := s.partOf(s.capital)

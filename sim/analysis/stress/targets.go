@@ -163,7 +163,7 @@ func (t *tester) byImportance() (ids []string) {
 	return ids
 }
 
-// voters returns the capitals whose nodes can lead.
+// voters returns the capitals whose nodes can lead while they are members.
 func (t *tester) voters() (ids []string) {
 	for _, c := range t.file.Scenario.Charter.Capitals {
 		if c.VotesInRaft() {
@@ -174,7 +174,7 @@ func (t *tester) voters() (ids []string) {
 }
 
 // fault returns the target's longest fault from a start: until after the run has ended, unless the search
-// stops sooner. It returns false for the leader's link to itself.
+// stops sooner. It returns false for the leader's link to itself, and for a partition that would then cost the quorum.
 func (s *search) fault(start terms.Duration) (f faultfile.Fault, possible bool) {
 	unit := s.brief(s.longest)
 	rest := (reachOf(s.file.Scenario, s.base) - start) / unit * unit
@@ -186,6 +186,7 @@ func (s *search) fault(start terms.Duration) (f faultfile.Fault, possible bool) 
 		f.Capitals, possible = []string{leader, s.capital}, leader != s.capital
 	case Partition:
 		f.Capitals, f.Sides = nil, [][]string{s.side, s.allBut(s.side)}
+		possible = hasQuorum(s.allBut(s.side), s.votersAt(start))
 	case Quorum: // if it never came back, the outcome would be unknown, which is no news
 		f.Kind, f.Capitals, f.For, possible = model.FaultIsolate, s.voters(), rest, rest > 0
 	}
@@ -267,6 +268,9 @@ func (s *search) withLastMinutes(moments []terms.Duration, chosen func(*model.Fa
 // canHinderOthers reports whether the target's fault, together with those of the file, can hinder another
 // capital: by costing the quorum, or a link that the other needs, or by changing whom a step hits.
 func (s *search) canHinderOthers() bool {
+	if s.file.Scenario.ChangesMembers() { // any member can hold up an admission or an expulsion
+		return true
+	}
 	out := map[string]bool{}
 	for _, p := range s.file.Scenario.Parties {
 		if s.hits(p.Capital) {

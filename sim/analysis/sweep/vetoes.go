@@ -65,7 +65,7 @@ func (s *Summary) lackingVeto(plan *PlanSummary) (ids []string) {
 
 // votesOn reports whether the capital of a move votes in every stage of its plan, and so could have objected.
 func votesOn(r *sim.Report, m *sim.Played) bool {
-	procedure := r.Scenario.Charter.ProcedureOf(viewOf(r, m.Plan))
+	procedure := r.Scenario.Founding().ProcedureOf(viewOf(r, m.Plan))
 	isLeftOut := func(s terms.Stage) bool { return !slices.Contains(s.Members, m.Capital) }
 	return procedure != nil && !slices.ContainsFunc(procedure.Stages, isLeftOut)
 }

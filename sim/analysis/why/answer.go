@@ -25,7 +25,7 @@ type Answer struct {
 	Causes []Cause `json:"causes"` // steps of the run that led to the outcome, or that are about machines
 	Facts  []Fact  `json:"facts"`  // conclusions that no single step shows
 
-	Prospect *Prospect `json:"prospect,omitempty"` // nil if the plan was adopted
+	Prospect *Prospect `json:"prospect,omitempty"` // nil if the plan was adopted, or if the members change
 
 	SmallCase *SmallCase `json:"small_case,omitempty"` // [Explain] does not set it: see [Shrink]
 

@@ -16,7 +16,8 @@ var participles = map[terms.Verb]string{terms.VerbPropose: "proposed", terms.Ver
 	terms.VerbCall: "closed the vote on", terms.VerbWithdraw: "withdrawn", terms.VerbPledge: "pledged",
 	terms.VerbUnpledge: "withdrawn the pledge of",
 	terms.VerbLeave:    "left the talks", terms.VerbReturn: "returned to the talks", terms.VerbDenounce: "denounced",
-	terms.VerbExtend: "agreed to extend", terms.VerbDo: "fulfilled", terms.VerbConfirm: "confirmed", terms.VerbSay: "spoken"}
+	terms.VerbExtend: "agreed to extend", terms.VerbDo: "fulfilled", terms.VerbConfirm: "confirmed", terms.VerbSay: "spoken",
+	terms.VerbAdmit: "agreed to admit", terms.VerbExpel: "agreed to expel"}
 
 // insteadOf has the words for each kind of answer that a change can replace. Silence is none, also if
 // it counts as consent.
@@ -170,7 +171,7 @@ func (f *changeFinder) planName(plan string) string {
 // the goal. In each change, one capital consents in such a stage. If nobody
 // proposed the plan, addUnreached also adds changes in which one capital proposes the plan.
 func (f *changeFinder) addUnreached(plan string) {
-	proc, rounds := f.procedureOf(plan), f.roundsOf(plan)
+	proc, rounds := f.votingOf(plan), f.roundsOf(plan)
 	if !f.goal.moreConsent {
 		return
 	}

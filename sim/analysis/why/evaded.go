@@ -245,7 +245,7 @@ func (x *changeSearch) answersAnew(r *sim.Report, no *sim.Played, since terms.In
 // passesAgainst reports whether a stage that has passed would also pass with other positions of some capitals.
 func passesAgainst(r *sim.Report, passed *terms.Event, noes map[string]terms.Position) bool {
 	charter, v := &r.Scenario.Charter, planOf(r, passed.Plan)
-	procedure := charter.Procedure(v.Procedure)
+	procedure := votingIn(r, v)
 	stage := slices.IndexFunc(procedure.Stages, func(s terms.Stage) bool { return s.Name == passed.Stage })
 	ballot, _ := charter.StageBallot(procedure, stage, v.Terms) // the run has compiled this rule
 	var all []terms.Position

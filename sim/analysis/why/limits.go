@@ -81,7 +81,7 @@ func (f *changeFinder) limitsFor(plan string) *planLimits {
 // votersOn returns the members of a plan's stages, and those who were asked because a term is
 // reserved to them.
 func (f *changeFinder) votersOn(plan string) (ids []string) {
-	for _, s := range f.procedureOf(plan).Stages {
+	for _, s := range f.votingOf(plan).Stages {
 		ids = union(ids, s.Members...)
 	}
 	for _, r := range f.roundsOf(plan) {

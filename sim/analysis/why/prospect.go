@@ -22,8 +22,11 @@ func (f *changeFinder) text() []terms.Setting {
 }
 
 // findProspect says whether some text of the plan can pass. It leaves the prospect nil if the plan
-// was adopted, unless nobody wrote it.
+// was adopted, unless nobody wrote it, and if the members change, since the search for a text has fixed voters.
 func (x *changeSearch) findProspect() error {
+	if x.scenario.ChangesMembers() {
+		return nil
+	}
 	plan := x.scenario.Plan(x.view.ID)
 	unwritten := plan != nil && positions.IsStartingText(x.scenario, plan)
 	if phaseOf(x.view) != notAdopted && !unwritten {

@@ -124,7 +124,7 @@ func (f *changeFinder) readRounds() {
 				}
 			}
 			v, _ := state.Plan(e.Plan)
-			proc := f.scenario.Charter.Procedure(v.Procedure)
+			proc := votingIn(f.base, &v)
 			switch {
 			case e.Kind == terms.EventStagePassed || e.Kind == terms.EventDecided:
 				latest[e.Plan].told = book.Closed(&e)

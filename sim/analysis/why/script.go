@@ -18,11 +18,11 @@ func (f *changeFinder) addScript() {
 		case s.IsFault() && !f.options.NoMachines:
 			f.addFault(i, s.Fault)
 		case m == nil || m.Verb == terms.VerbReport: // addViolations handles reports
-		case f.isRelevant(m) || m.Verb == terms.VerbLeave || m.Verb == terms.VerbReturn:
+		case f.isRelevant(m) || m.Verb == terms.VerbLeave || m.Verb == terms.VerbReturn || m.Subject() != "":
 			f.addOmissions(i, s)
 			if m.If != nil {
-				text := f.words.List(s.By) + " had " + participles[m.Verb] + f.subjectOf(m) + " unconditionally" + f.dayOfStep(i)
-				f.addChange(KindCondition, text, removeKey("script", strconv.Itoa(i), "if").as(func(v *variant) { v.move(i).If = nil })).Capitals = s.By
+				text := f.words.List(f.makersOf(i)) + " had " + participles[m.Verb] + f.subjectOf(m) + " unconditionally" + f.dayOfStep(i)
+				f.addChange(KindCondition, text, removeKey("script", strconv.Itoa(i), "if").as(func(v *variant) { v.move(i).If = nil })).Capitals = f.makersOf(i)
 			}
 			if s.At != nil && s.At.Min == s.At.Max && len(s.By) == 1 && (f.goal.Name != "kept" && f.goal.Name != "longer" || m.Verb == terms.VerbExtend) {
 				f.addOtherTimes(i, s)
@@ -59,16 +59,17 @@ func (f *changeFinder) addOmissions(step int, s *model.Step) {
 		return c
 	}
 	var joint *Change
-	if m.Verb == terms.VerbDenounce && len(s.By) > 1 {
-		joint = add(s.By, removeKey("script", strconv.Itoa(step)))
+	makers := f.makersOf(step)
+	if m.Verb == terms.VerbDenounce && len(makers) > 1 {
+		joint = add(makers, removeKey("script", strconv.Itoa(step)))
 	}
-	for _, id := range s.By {
+	for _, id := range makers {
 		add([]string{id}, removeFromStep(step, id)).partOf = joint
 	}
 }
 
 // subjectOf returns the name of what a move is about, with a space before the name: a step of an
-// agreement, a plan or a term. If the move is about none of these, subjectOf returns "".
+// agreement, a plan, a term or a capital. If the move is about none of these, subjectOf returns "".
 func (f *changeFinder) subjectOf(m *terms.Move) string {
 	switch {
 	case m.Step != "":
@@ -77,6 +78,8 @@ func (f *changeFinder) subjectOf(m *terms.Move) string {
 		return " " + f.planName(m.Plan)
 	case m.Term != "":
 		return " " + f.words.termName(m.Term)
+	case m.Subject() != "":
+		return " " + f.words.Name(m.Subject())
 	}
 	return ""
 }

@@ -132,7 +132,8 @@ func (b *stageFinder) thresholds(clause terms.Rule) []terms.Rule {
 		counted := func(ids []string) []string { // a clause can count only some of the members
 			return slices.DeleteFunc(slices.Clone(ids), func(id string) bool { return len(clause.Among) > 0 && !slices.Contains(clause.Among, id) })
 		}
-		members, consents, objections := len(counted(b.stage.Members)), len(counted(round.with(terms.Consent))), len(counted(round.with(terms.Object)))
+		seated := counted(round.members())
+		members, consents, objections := len(seated), len(counted(round.with(terms.Consent))), len(counted(round.with(terms.Object)))
 		ballot, err := terms.Compile(clause, round.ballot.Voters())
 		by, more := clause, 0 // by: the new clause; more: 0 if the new clause must be met, 1 if it must not be met
 		if passed := err == nil && ballot.Wins(round.positions(unchanged)); passed && b.goal.moreObjections {
@@ -150,7 +151,7 @@ func (b *stageFinder) thresholds(clause terms.Rule) []terms.Rule {
 		case terms.RuleWeight:
 			by.Number = b.weight(clause.Of, round.with(terms.Consent)) + terms.Number(more)
 		case terms.RuleShare:
-			total := b.weight(clause.Of, counted(b.stage.Members))
+			total := b.weight(clause.Of, seated)
 			if clause.Of == terms.Cast {
 				total = terms.Int(int64(consents + objections))
 			} else if clause.Of == terms.Present {

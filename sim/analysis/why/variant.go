@@ -113,6 +113,9 @@ func (f *changeFinder) keepingTimes(edited *faultfile.File, changes []*Change) (
 // canApply reports whether the edits of some changes have the same effect on a variant as on the
 // text of the file.
 func (f *changeFinder) canApply(changes []*Change) bool {
+	if f.scenario.ChangesMembers() { // the parser decides whom a group means, and whether the founders can meet a rule
+		return false
+	}
 	for _, c := range changes {
 		for i := range c.edits {
 			e := &c.edits[i]
