@@ -141,6 +141,10 @@ func saveWhole(s *inputs.Source, folder string) error {
 
 // CheckSource returns an error if no cluster can be created from a scenario.
 func CheckSource(s *inputs.Source) error {
+	if len(s.Newcomers) > 0 { // the script does not matter, since it is not played
+		return console.Usagef(`%s: a new cluster has only founders, but %s has "founder: false". `+
+			`Use a copy without that capital, and add it with "parley admit"`, s.File, s.Newcomers[0])
+	}
 	if err := agenda.Found(s.Scenario, s.Text).Charter.Validate(); err != nil {
 		return console.Usagef("%s: %v", s.File, err)
 	}

@@ -70,6 +70,9 @@ func AnalyzeCommand(e *console.Env) *cli.Command {
 				return err
 			}
 			s := file.Scenario
+			if err := s.RequireFixedMembers("the analysis"); err != nil {
+				return console.Usagef("analyze: %s: %v", s.File, err)
+			}
 			choice := power.Choice{Plan: scenarios.MatchID(c.String("plan"), console.PlanIDs(s)),
 				Procedure: scenarios.MatchID(c.String("procedure"), console.ProcedureNames(&s.Charter))}
 			switch {

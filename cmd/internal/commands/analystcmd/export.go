@@ -78,6 +78,9 @@ func export(e *console.Env, c *cli.Context) error {
 	if err != nil {
 		return err
 	}
+	if err := src.RequireFixedMembers("an export"); err != nil {
+		return console.Usagef("export: %s: %v", src.File, err)
+	}
 	if err := console.CheckFor(c, src.Scenario); err != nil {
 		return err
 	}
@@ -92,6 +95,9 @@ func export(e *console.Env, c *cli.Context) error {
 		old, err := inputs.LoadOne(e, c.String("since"))
 		if err != nil {
 			return err
+		}
+		if err := old.RequireFixedMembers("an export"); err != nil {
+			return console.Usagef("export: %s: %v", old.File, err)
 		}
 		o.Since = old.Scenario
 	}

@@ -61,6 +61,9 @@ func ClassCommand(e *console.Env) *cli.Command {
 			if err != nil {
 				return err
 			}
+			if err := s.RequireFixedMembers("a class"); err != nil {
+				return console.Usagef("class: %s: %v", s.File, err)
+			}
 			folder, continues, err := class.Folder(cmp.Or(c.String("data"),
 				filepath.Join(console.DataHome, s.ID+"-class")), c.Bool("new"))
 			if err != nil {

@@ -101,6 +101,9 @@ type Deal struct {
 // analyze finds out who can block a plan, and which texts all capitals would accept.
 func analyze(ctx context.Context, q *question) (*Analysis, error) {
 	s, a := q.s, &Analysis{Block: []string{}, Texts: []Deal{}}
+	if err := s.RequireFixedMembers("the analysis"); err != nil {
+		return nil, err
+	}
 	rules, err := power.Scenario(ctx, s, power.Choice{Plan: q.Plan}, power.Options{})
 	if err != nil {
 		return nil, err
@@ -187,7 +190,7 @@ func (o *Outcome) addCounts(ctx context.Context, s *model.Scenario, end *recap.C
 	if !proposed {
 		return
 	}
-	c, procedure, canBlock := &s.Charter, s.Charter.Procedure(v.Procedure), map[string]bool{}
+	c, procedure, canBlock := &s.Charter, end.State.Charter().ProcedureOf(&v), map[string]bool{}
 	for i := range procedure.Stages {
 		b, err := c.StageBallot(procedure, i, v.Terms)
 		if err != nil {
@@ -209,6 +212,9 @@ func (o *Outcome) addCounts(ctx context.Context, s *model.Scenario, end *recap.C
 		o.Block = end.Wording.List(blockers)
 	default:
 		o.Block = fmt.Sprintf("%d of %d", n, len(canBlock))
+	}
+	if s.ChangesMembers() { // the count would include the limits of capitals that have no vote
+		return
 	}
 	texts := 1
 	for i := range c.Terms {

@@ -39,6 +39,9 @@ func bargainingOf(s *model.Scenario, r *sim.Report, plan string) bargaining {
 // nothing stays with the script, since it would accept everything. The result is empty if nobody
 // would draft, or nobody has anything against any text.
 func wouldBargain(s *model.Scenario, plan string) (all []*model.Party) {
+	if s.ChangesMembers() { // bargainers assume fixed voters
+		return nil
+	}
 	draft := &s.Plan(plan).Draft
 	proc := s.Charter.Procedure(draft.Procedure)
 	drafts, wants := false, false

@@ -147,7 +147,7 @@ func (e *Engine) boardOf(ctx context.Context, q *question) (*board, error) {
 		return nil, err
 	}
 	b, d := newBoard(q.s, shown, q.Plan)
-	if d != nil && !q.keepsBack() {
+	if d != nil && !q.keepsBack() && !q.s.ChangesMembers() { // the search for a deal has fixed voters
 		b.Answer = talks.Answer(b.Plan)
 	}
 	if !talks.IsUnwritten(b.Plan) {

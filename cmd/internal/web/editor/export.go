@@ -66,6 +66,9 @@ func exportText(ctx context.Context, source string, o ExportOptions, without ...
 // ExportWithout plays a scenario without machines, and writes its briefing or its spreadsheet. It runs no programs.
 // It leaves some rows out of a party's version. [Exported] has their titles.
 func ExportWithout(ctx context.Context, s *model.Scenario, o ExportOptions, rows ...string) (*Exported, error) {
+	if err := s.RequireFixedMembers("an export"); err != nil {
+		return nil, err
+	}
 	if len(rows) > 0 && o.Reader == "" {
 		return nil, errors.New("cannot omit rows from the mediator's copy; select a party to export for")
 	}

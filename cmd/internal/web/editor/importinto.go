@@ -26,6 +26,9 @@ func importInto(ctx context.Context, g *grid.Grid, o ImportOptions) *importing {
 		x.err = errMistake
 		return x
 	}
+	if x.err = q.s.RequireFixedMembers("a spreadsheet"); x.err != nil {
+		return x
+	}
 	old := positions.Whole(q.s)
 	if x.sheet, x.err = positions.Read(g, o.forSheet(old)); x.err != nil {
 		return x

@@ -41,6 +41,10 @@ func draftsOf(s *model.Scenario, end *recap.Conference, plan string, rivals []st
 		texts = append(texts, textOf(end, id))
 	}
 	p := s.Charter.Procedure(s.Plan(plan).Draft.Procedure)
+	if v, isProposed := end.State.Plan(plan); isProposed && s.ChangesMembers() {
+		s = new(*s)
+		s.Charter.Procedures = []terms.Procedure{*end.State.Charter().ProcedureOf(&v)}
+	}
 	d := &drafts{Table: matrix.New(s, p.Name, texts...), s: s, end: end, w: end.Wording, plan: plan, rivals: rivals}
 	d.Known = feasible.Know(s, &end.Book.Said)
 	d.rule = briefing.Rule(d.w, &s.Charter, p.Name, textOf(end, plan))
