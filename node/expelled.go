@@ -26,7 +26,7 @@ func (n *Node) expulsion(capital string) string {
 	if !expelled {
 		return ""
 	}
-	for _, entry := range slices.Backward(n.fsm.Entries()) {
+	for _, entry := range n.fsm.Moves().Notable() {
 		for _, e := range entry.Result.Events {
 			if e.Kind == terms.EventExpelled && slices.Contains(e.Capitals, capital) {
 				return fmt.Sprintf("%s has been expelled from the talks (decided by move %d of the record)", capital, entry.Result.Sequence)

@@ -56,7 +56,7 @@ func (n *Node) latest() *record.FSM {
 	if a == nil {
 		return n.fsm
 	}
-	if len(a.fsm.Entries()) > len(n.fsm.Entries()) {
+	if a.fsm.Moves().Len() > n.fsm.Moves().Len() {
 		return a.fsm
 	}
 	n.fetched.ahead.CompareAndSwap(a, nil)
@@ -141,16 +141,15 @@ func (n *Node) fetchFrom(ctx context.Context, source string, q fetchRequest) boo
 		return false
 	}
 	for !n.fetched.has(q.Index) {
-		fsm := n.latest()
-		entries := fsm.Entries()
-		hash := fsm.HashOf(entries)
-		q.Have, q.Hash = uint64(len(entries)), hash[:]
+		moves := n.Moves()
+		hash := moves.Hash()
+		q.Have, q.Hash = uint64(moves.Len()), hash[:]
 		var a fetchReply
 		err := n.ask(ctx, source, n.cfg.AttemptTimeout, q.fields, a.fields)
 		if err != nil || !n.applyFetched(&a, q.Index) {
 			return false
 		}
-		if a.Complete || len(n.Record()) == len(entries) {
+		if a.Complete || n.Moves().Len() == moves.Len() {
 			return a.Complete
 		}
 	}

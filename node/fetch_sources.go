@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 
 	"github.com/hashicorp/raft"
 
@@ -29,34 +30,27 @@ func (n *Node) answerFetch(ctx context.Context, from string, body []byte) ([]byt
 	if expelled {
 		return nil, ErrExpelled
 	}
-	entries := fsm.Entries()
-	if q.Have > uint64(len(entries)) {
+	moves := fsm.Moves()
+	if q.Have > uint64(moves.Len()) {
 		return terms.Encode((&fetchReply{Complete: true}).fields), nil
 	}
-	if hash := fsm.HashOf(entries[:q.Have]); !bytes.Equal(hash[:], q.Hash) {
+	if hash := moves.First(int(q.Have)).Hash(); !bytes.Equal(hash[:], q.Hash) {
 		return nil, fmt.Errorf("the records of %s and %s differ", n.cfg.ID, from)
 	}
-	a, err := replyWith(entries[q.Have:])
-	if err != nil {
-		return nil, err
-	}
+	a := replyWith(moves.Log(int(q.Have)))
 	return terms.Encode(a.fields), nil
 }
 
 // replyWith returns the first submissions of a part of the record, as entries of the log.
-func replyWith(entries []terms.Entry) (a fetchReply, err error) {
+func replyWith(log iter.Seq[raft.Log]) (a fetchReply) {
 	size := 0
-	for first, submission := range terms.Submissions(entries) {
+	for entry := range log {
 		if size > fetchBytes {
-			return a, nil
+			return a
 		}
-		data, err := submission.Encode()
-		if err != nil {
-			return a, err
-		}
-		a.Log = append(a.Log, raft.Log{Index: entries[first].Index, Term: entries[first].RaftTerm, Data: data})
-		size += len(data)
+		a.Log = append(a.Log, entry)
+		size += len(entry.Data)
 	}
 	a.Complete = true
-	return a, nil
+	return a
 }

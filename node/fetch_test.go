@@ -64,7 +64,7 @@ func TestMovesAndReadsBehindARelay(t *testing.T) {
 				t.Errorf("a linearizable read gave another state than the leader's (error %v)", err)
 			}
 		})
-		if got := len(c.nodes["moscow"].fsm.Entries()); got != 2 {
+		if got := c.nodes["moscow"].fsm.Moves().Len(); got != 2 {
 			t.Errorf("Raft's state machine has %d moves, want only the 2 that Raft has delivered", got)
 		}
 		c.isolate("moscow", false)
@@ -104,7 +104,7 @@ func TestAnExpelledCapitalFetchesNothing(t *testing.T) {
 		c := foundedCluster(t, "kyiv", "london", "moscow")
 		defer c.stop()
 		c.waitSynced()
-		hash := c.nodes["kyiv"].fsm.HashOf(nil)
+		hash := c.nodes["kyiv"].Moves().First(0).Hash()
 		ask := terms.Encode((&fetchRequest{Hash: hash[:]}).fields)
 		if _, err := c.nodes["kyiv"].answerFetch(t.Context(), "moscow", ask); err != nil {
 			t.Fatalf("a member: %v", err)

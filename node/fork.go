@@ -13,7 +13,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/parley-sim/parley/node/internal/fault"
-	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/node/record"
 )
 
 // ErrForked: this capital's record has forked, which means that it has other moves than the records
@@ -98,7 +98,7 @@ func (n *Node) findFork(ctx context.Context, voters []string, moves uint64, answ
 		n.stopForked("its record is missing moves recorded by " + strings.Join(against, " and "))
 		return false
 	}
-	record := n.fsm.Entries()
+	record := n.fsm.Moves()
 	var lengths []uint64 // how many of the compared entries each capital has
 	var differ []string  // the capitals whose entries differ from this capital's
 	if slices.Contains(voters, n.cfg.ID) {
@@ -106,7 +106,7 @@ func (n *Node) findFork(ctx context.Context, voters []string, moves uint64, answ
 	}
 	for id, a := range answers {
 		lengths = append(lengths, a.Number)
-		if [sha256.Size]byte(a.Hash) != n.fsm.HashOf(record[:a.Number]) {
+		if [sha256.Size]byte(a.Hash) != record.First(int(a.Number)).Hash() {
 			differ = append(differ, id)
 		}
 	}
@@ -114,7 +114,7 @@ func (n *Node) findFork(ctx context.Context, voters []string, moves uint64, answ
 		return false
 	}
 	if len(differ) == 0 {
-		if without := n.lostBy(ctx, record[:moves], answers, majority); without != nil {
+		if without := n.lostBy(ctx, record.First(int(moves)), answers, majority); without != nil {
 			n.stopForked("its record has moves that were lost on " + strings.Join(without, " and "))
 		} else {
 			n.setDifference("")
@@ -126,7 +126,7 @@ func (n *Node) findFork(ctx context.Context, voters []string, moves uint64, answ
 	slices.Sort(lengths)
 	slices.Reverse(lengths)
 	for _, length := range slices.Compact(lengths[majority-1:]) {
-		own := n.fsm.HashOf(record[:length])
+		own := record.First(int(length)).Hash()
 		have := map[[32]byte][]string{} // capitals by the hash of their first entries
 		if slices.Contains(voters, n.cfg.ID) {
 			have[own] = append(have[own], n.cfg.ID)
@@ -165,10 +165,10 @@ func (n *Node) findFork(ctx context.Context, voters []string, moves uint64, answ
 
 // lostBy returns a majority with the leader whose records end before this one does, if they do not merely lag.
 // Without this, the loss of the last moves would show only when other moves take their places.
-func (n *Node) lostBy(ctx context.Context, record []terms.Entry, answers map[string]reply, majority int) []string {
+func (n *Node) lostBy(ctx context.Context, moves record.Moves, answers map[string]reply, majority int) []string {
 	var shorter []string
 	for id, a := range answers {
-		if a.Number < uint64(len(record)) {
+		if a.Number < uint64(moves.Len()) {
 			shorter = append(shorter, id)
 		}
 	}
@@ -176,7 +176,10 @@ func (n *Node) lostBy(ctx context.Context, record []terms.Entry, answers map[str
 	if len(shorter) < majority || !slices.Contains(shorter, leader) {
 		return nil
 	}
-	for _, e := range slices.Backward(record[answers[leader].Number:]) {
+	for i, e := range moves.Backward() {
+		if uint64(i) < answers[leader].Number {
+			break
+		}
 		if e.Move.Verb.HasNoCapital() {
 			continue
 		}
@@ -197,8 +200,8 @@ func (n *Node) skipped(a reply) bool {
 	if done, err := n.caughtUp(a.Index); err != nil || !done {
 		return false
 	}
-	record := n.fsm.Entries()
-	return len(record) > 0 && record[len(record)-1].Index < a.Index
+	moves := n.fsm.Moves()
+	return moves.Len() > 0 && moves.End().Index < a.Index
 }
 
 // contradictedBy returns the voters that have applied a move which this capital should have, but

@@ -1,7 +1,6 @@
 package node
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -139,10 +139,11 @@ func (n *Node) describeEntry(stored *raft.Log) LogEntry {
 
 // passedDeadline reports whether the record has an entry of the log as a clock move that caused events.
 func (n *Node) passedDeadline(stored *raft.Log) bool {
-	record := n.fsm.Entries()
-	i, found := slices.BinarySearchFunc(record, stored.Index, func(e terms.Entry, index uint64) int { return cmp.Compare(e.Index, index) })
-	if !found || record[i].RaftTerm != stored.Term {
+	at := record.LogPosition{RaftTerm: stored.Term, Index: stored.Index}
+	moves := n.fsm.Moves().UpTo(at)
+	if moves.End() != at {
 		return false
 	}
-	return record[i].Move.Verb == terms.VerbClock && len(record[i].Result.Events) > 0
+	first := moves.At(moves.UpTo(record.LogPosition{RaftTerm: at.RaftTerm, Index: at.Index - 1}).Len())
+	return first.Move.Verb == terms.VerbClock && len(first.Result.Events) > 0
 }

@@ -116,8 +116,8 @@ func (n *Node) lookUp(move terms.Move) (receipt Receipt, found bool) {
 		receipt.Result, found = s.Recall(&move)
 	})
 	receipt.Number, receipt.Outcome = move.Number, outcomeOf(&receipt.Result)
-	if record := n.Record(); receipt.Result.Sequence > 0 && receipt.Result.Sequence <= uint64(len(record)) {
-		receipt.Index = record[receipt.Result.Sequence-1].Index
+	if moves := n.Moves(); receipt.Result.Sequence > 0 && receipt.Result.Sequence <= uint64(moves.Len()) {
+		receipt.Index = moves.First(int(receipt.Result.Sequence)).End().Index
 	}
 	return receipt, found
 }

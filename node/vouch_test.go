@@ -58,7 +58,7 @@ func TestAnswersVouchForTheirText(t *testing.T) {
 				t.Errorf("seed %d: the record has %d moves, want each once", seed, len(entries))
 			}
 			for i := 2; i < len(entries); i++ {
-				m, made := entries[i].Move, record.TextOf(entries[:i], "truce").Made.Result.Sequence
+				m, made := entries[i].Move, record.MovesOf(entries[:i]).TextOf("truce").Made.Result.Sequence
 				if m.Vouch == nil || m.Vouch.Length < made {
 					t.Errorf("seed %d: move %d counts for the text of move %d, but has the vouch %+v", seed, i+1, made, m.Vouch)
 				}

@@ -8,7 +8,6 @@ import (
 
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/internal/fault"
-	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -133,11 +132,11 @@ func (s *server) addVersion(ctx context.Context, m *terms.Move, a *MoveAnswer) {
 	}
 	a.Version = m.Version
 	before := max(a.Sequence, 1) - 1
-	if uint64(len(s.capital.Record())) < before {
+	if uint64(s.capital.Moves().Len()) < before {
 		s.refresh(ctx)
 	}
-	if entries := s.capital.Record(); uint64(len(entries)) >= before {
-		text := record.TextOf(entries[:before], m.Plan)
+	if moves := s.capital.Moves(); uint64(moves.Len()) >= before {
+		text := moves.First(int(before)).TextOf(m.Plan)
 		a.Version = text.Version
 		if text.Made != nil && text.Made.Move.Verb == terms.VerbAmend {
 			a.AmendedBy = text.Made.Move.Capital

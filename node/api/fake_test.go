@@ -142,6 +142,8 @@ func (f *fake) Record() []terms.Entry {
 	return f.record[:len(f.record):len(f.record)]
 }
 
+func (f *fake) Moves() record.Moves { return record.MovesOf(f.Record()) }
+
 func (f *fake) Changed() <-chan struct{} {
 	f.mu.Lock()
 	defer f.mu.Unlock()

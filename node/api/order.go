@@ -209,9 +209,11 @@ func (s *server) whyCancelled(about subject, given time.Time) string {
 		return ""
 	}
 	then := s.opt.Clock() - terms.Instant(time.Since(given)/time.Second) - 1 // both terms are rounded down
-	entries := s.capital.Record()
-	for i := len(entries) - 1; i >= 0 && entries[i].Move.Time >= then; i-- {
-		if m := &entries[i].Move; m.Capital == me && isNo(m) && subjectOf(m).overlaps(about) {
+	for _, e := range s.capital.Moves().Backward() {
+		if e.Move.Time < then {
+			break
+		}
+		if m := &e.Move; m.Capital == me && isNo(m) && subjectOf(m).overlaps(about) {
 			return fmt.Sprintf("the move was cancelled, because the record has %s %s by %s, and the node no longer knows "+
 				"which of the two was given first. %s", did[m.Verb], about, me, advice)
 		}

@@ -186,7 +186,7 @@ func (n *cutOff) giveMoves(t *testing.T, random *rand.Rand) []*givenMove {
 		moves = append(moves, m)
 		clients.Go(func() {
 			time.Sleep(n.upTo(12 * time.Second))
-			m.at, m.version = time.Now(), record.TextOf(n.Record(), m.Plan).Version
+			m.at, m.version = time.Now(), record.MovesOf(n.Record()).TextOf(m.Plan).Version
 			m.answer, _ = submit(n.client(), within(t, time.Minute), m.Move)
 		})
 	}
@@ -236,7 +236,7 @@ func TestAWaitingMoveNeverOverrulesALaterOne(t *testing.T) {
 					t.Errorf("seed %d: %s is cancelled without a later no", seed, yes.Verb)
 				case isCancelled:
 					cancelledAfterSending[n.sent[yes.Text]]++
-				case at >= 0 && isYes(&yes.Move) && !entries[at].Result.Refused && record.TextOf(entries[:at], yes.Plan).Version > yes.version:
+				case at >= 0 && isYes(&yes.Move) && !entries[at].Result.Refused && record.MovesOf(entries[:at]).TextOf(yes.Plan).Version > yes.version:
 					t.Errorf("seed %d: %s counts for a version that came after it", seed, yes.Verb)
 				}
 			}

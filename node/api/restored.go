@@ -26,7 +26,7 @@ func (s *server) checkNamedVersion(ctx context.Context, m *terms.Move) (refusal 
 	if s.ownMove(ctx, m.Number) != nil { // the record has decided on this number
 		return "", nil
 	}
-	inBackup := versionRestored(s.capital.Record(), m.Plan)
+	inBackup := versionRestored(s.capital.Moves(), m.Plan)
 	if inBackup == 0 || m.Version <= inBackup {
 		return "", nil
 	}
@@ -36,7 +36,7 @@ func (s *server) checkNamedVersion(ctx context.Context, m *terms.Move) (refusal 
 
 // mayLackRestore reports whether this node may have yet to receive a restore that precedes the version of a move.
 func (s *server) mayLackRestore(ctx context.Context, m *terms.Move) bool {
-	if record.TextOf(s.capital.Record(), m.Plan).Version >= m.Version {
+	if s.capital.Moves().TextOf(m.Plan).Version >= m.Version {
 		return false
 	}
 	recorded := ""
@@ -45,15 +45,15 @@ func (s *server) mayLackRestore(ctx context.Context, m *terms.Move) bool {
 }
 
 // versionRestored returns the version of a plan in the first restored backup that had the plan, or 0.
-func versionRestored(entries []terms.Entry, plan string) int {
-	for i := range entries {
-		m := &entries[i].Move
+func versionRestored(moves record.Moves, plan string) (first int) {
+	for i, e := range moves.Notable() {
+		m := &e.Move
 		if m.Verb != terms.VerbHistory || m.Text == "" { // without a reason, an upgrade has begun the history
 			continue
 		}
-		if version := record.TextOf(entries[:i], plan).Version; version > 0 {
-			return version
+		if version := moves.First(i).TextOf(plan).Version; version > 0 {
+			first = version
 		}
 	}
-	return 0
+	return first
 }

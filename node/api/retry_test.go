@@ -26,7 +26,7 @@ func wallClock() terms.Instant { return terms.Instant(time.Now().Unix()) }
 
 // send is the hook for fake.submit.
 func (l *slowLink) send(m terms.Move) (node.Receipt, error, bool) {
-	if record.TextOf(l.record, "peace").Made == nil {
+	if record.MovesOf(l.record).TextOf("peace").Made == nil {
 		l.early = wallClock()
 	}
 	l.meanwhile()
@@ -68,7 +68,7 @@ func (l *slowLink) deliver() {
 // submitUntilKnown sends a move again with its number, as a client over HTTP does.
 func (l *slowLink) submitUntilKnown(t *testing.T, move terms.Move) node.Receipt {
 	s := newServer(l, withDefaults(Options{Clock: wallClock}))
-	if version := record.TextOf(l.record, "peace").Version; version > 1 && l.random.IntN(4) > 0 {
+	if version := record.MovesOf(l.record).TextOf("peace").Version; version > 1 && l.random.IntN(4) > 0 {
 		s.noteRead("peace", version, 0)
 	}
 	namesTime, namesVersion := l.random.IntN(4) == 0, l.random.IntN(2) == 0
@@ -96,7 +96,7 @@ func (l *slowLink) submitUntilKnown(t *testing.T, move terms.Move) node.Receipt 
 func (l *slowLink) counted() (text record.Text, found bool) {
 	for i, e := range l.record {
 		if e.Move.Capital == l.id && e.Move.Plan != "" && !e.Result.Refused {
-			return record.TextOf(l.record[:i], "peace"), true
+			return record.MovesOf(l.record[:i]).TextOf("peace"), true
 		}
 	}
 	return text, false
@@ -116,7 +116,7 @@ func TestTheAnswerToAYesIsFinal(t *testing.T) {
 			l.meanwhile()
 			move := moves[l.random.IntN(len(moves))]
 			move.Plan, move.Number = "peace", l.random.Uint64N(2)
-			given, version := wallClock(), max(1, record.TextOf(l.record, "peace").Version)
+			given, version := wallClock(), max(1, record.MovesOf(l.record).TextOf("peace").Version)
 
 			receipt := l.submitUntilKnown(t, move)
 			codes[receipt.Result.Code]++

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"slices"
 	"time"
 
 	"github.com/parley-sim/parley/node"
@@ -125,7 +124,7 @@ func (s *server) versionSeen(ctx context.Context, plan string, given answerTime)
 	if _, err := s.capital.Read(ctx, node.Linearizable, func(*terms.State) {}); err != nil {
 		return seenAnswer{}, err
 	}
-	text := record.TextOf(s.capital.Record(), plan)
+	text := s.capital.Moves().TextOf(plan)
 	switch {
 	case text.Made == nil:
 		return seenAnswer{}, nil
@@ -151,12 +150,8 @@ func (s *server) cannotTell(plan string, present int) seenAnswer {
 // versionIn returns the last version of a plan that was in this capital's log, or 0. What the capital
 // has fetched does not count: a probe or a move can have caused that, and nobody has seen it.
 func (s *server) versionIn(log node.Stats, plan string) int {
-	entries, lastTerm := s.capital.Record(), cmp.Or(log.LastTerm, log.RaftTerm)
-	end := len(entries)
-	for end > 0 && (entries[end-1].Index > log.LastIndex || entries[end-1].RaftTerm > lastTerm) {
-		end--
-	}
-	return record.TextOf(entries[:end], plan).Version
+	end := record.LogPosition{RaftTerm: cmp.Or(log.LastTerm, log.RaftTerm), Index: log.LastIndex}
+	return s.capital.Moves().UpTo(end).TextOf(plan).Version
 }
 
 // isLater reports whether a move has a later time than an answer, which has had to wait.
@@ -225,13 +220,7 @@ func (s *server) ownMove(ctx context.Context, number uint64) *terms.Move {
 
 // findOwnMove is ownMove without a read that can fail. It can search the whole record.
 func (s *server) findOwnMove(number uint64) *terms.Move {
-	me, entries := s.capital.ID(), s.capital.Record()
-	for i := range slices.Backward(entries) {
-		if m := &entries[i].Move; m.Capital == me && m.Number == number {
-			return m
-		}
-	}
-	return nil
+	return s.capital.Moves().Find(s.capital.ID(), number)
 }
 
 func unseen(reason string) terms.Result {

@@ -137,7 +137,7 @@ type Capital interface {
 	Submit(ctx context.Context, move terms.Move) (node.Receipt, error)
 	Read(ctx context.Context, c node.Consistency, f func(*terms.State)) (uint64, error)
 	ReadExclusive(ctx context.Context, c node.Consistency, f func(*terms.State)) (uint64, error)
-	Record() []terms.Entry
+	Moves() record.Moves
 	Changed() <-chan struct{}
 	Stats() node.Stats
 	TransferLeadership(ctx context.Context, to string) error

@@ -142,12 +142,14 @@ func (s *server) catchUp(out *stream, at *position) (observed <-chan struct{}, e
 		at.raft++
 		_ = out.event(eventRaft, *at, &events[i])
 	}
-	for record := s.capital.Record(); at.moves < uint64(len(record)) && err == nil; {
-		entry := &record[at.moves]
+	moves := s.capital.Moves()
+	for _, entry := range moves.From(int(min(at.moves, uint64(moves.Len())))) {
 		if at.moves++; entry.Move.Verb.HasNoCapital() { // only a move without a capital can begin a history
 			at.history = entry.Move.History
 		}
-		err = out.event(eventMove, *at, entry)
+		if err = out.event(eventMove, *at, entry); err != nil {
+			break
+		}
 	}
 	return observed, err
 }
@@ -326,7 +328,7 @@ func (s *server) findPosition(ctx context.Context, from position) (at position, 
 			at.history = h.ID
 		}
 	}
-	length := uint64(len(s.capital.Record()))
+	length := uint64(s.capital.Moves().Len())
 	switch {
 	case change != nil && leaderErr != nil:
 		return from, nil, problem(http.StatusServiceUnavailable, CodeUnavailable, "%s does not have the last move that you received "+

@@ -81,7 +81,7 @@ func (n *shakyNode) restore(length int) {
 	for i, e := range n.record {
 		for _, plan := range unreadPlans {
 			if e.Move.Verb == terms.VerbHistory && n.restored[plan] == 0 {
-				n.restored[plan] = record.TextOf(n.record[:i], plan).Version
+				n.restored[plan] = record.MovesOf(n.record[:i]).TextOf(plan).Version
 			}
 		}
 	}
@@ -118,7 +118,7 @@ func TestAYesNeverCountsForAnUnreadText(t *testing.T) {
 		checked := 0
 		for step := range 60 {
 			plan := unreadPlans[random.IntN(len(unreadPlans))]
-			current := record.TextOf(n.record, plan)
+			current := record.MovesOf(n.record).TextOf(plan)
 			submit := []submitFunc{(*Client).Submit, (*Client).SubmitUntilKnown}[random.IntN(2)]
 			switch event := random.IntN(20); {
 			case current.Made == nil:
@@ -170,7 +170,7 @@ func TestAYesNeverCountsForAnUnreadText(t *testing.T) {
 				if e.Move.Capital != n.id || e.Result.Refused || !isYes(&e.Move) {
 					continue
 				}
-				text, inBackup := record.TextOf(n.record[:checked], e.Move.Plan), n.restored[e.Move.Plan]
+				text, inBackup := record.MovesOf(n.record[:checked]).TextOf(e.Move.Plan), n.restored[e.Move.Plan]
 				isAmbiguous := inBackup > 0 && text.Version > inBackup
 				if text.Version == 1 || named[e.Move.Text] && !isAmbiguous {
 					known[text.Made.Move.Text] = true
@@ -234,7 +234,7 @@ type lagging struct {
 	length int
 }
 
-func (l *lagging) Record() []terms.Entry { return l.record[:l.length] }
+func (l *lagging) Moves() record.Moves { return record.MovesOf(l.record[:l.length]) }
 
 func (l *lagging) Read(ctx context.Context, c node.Consistency, see func(*terms.State)) (uint64, error) {
 	if c == node.Linearizable {

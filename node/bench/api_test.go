@@ -27,29 +27,38 @@ type load struct {
 // BenchmarkAPI measures the processor time that a move costs all nodes together, without that of the clients.
 // If PARLEY_BASELINE is the full path of another parley, x-cpu and x-rate compare with that one, in alternate rounds.
 func BenchmarkAPI(b *testing.B) {
-	program := filepath.Join(b.TempDir(), "parley.exe") // Windows needs the ending
-	if out, err := exec.Command("go", "build", "-o", program, "../../cmd/parley").CombinedOutput(); err != nil {
-		b.Fatalf("%v\n%s", err, out)
-	}
+	all := programs(b)
 	for _, nodes := range []int{3, 5} {
 		for _, l := range []load{{nodes, 64, 20}, {nodes, 1, 150}} {
 			name := fmt.Sprintf("nodes=%d/clients=%d", l.nodes, l.clients)
-			b.Run(name, func(b *testing.B) { l.measure(b, program) })
+			b.Run(name, func(b *testing.B) { l.measure(b, all) })
 		}
 	}
 }
 
-func (l load) measure(b *testing.B, program string) {
-	clusters := []*cluster{l.start(b, program)}
+// programs builds parley, and returns its path. PARLEY_BASELINE follows, if it is set.
+func programs(b *testing.B) []string {
+	program := filepath.Join(b.TempDir(), "parley.exe") // Windows needs the ending
+	if out, err := exec.Command("go", "build", "-o", program, "../../cmd/parley").CombinedOutput(); err != nil {
+		b.Fatalf("%v\n%s", err, out)
+	}
 	if baseline := os.Getenv("PARLEY_BASELINE"); baseline != "" {
-		clusters = append(clusters, l.start(b, baseline))
+		return []string{program, baseline}
+	}
+	return []string{program}
+}
+
+func (l load) measure(b *testing.B, programs []string) {
+	var clusters []*cluster
+	for _, program := range programs {
+		clusters = append(clusters, l.start(b, program))
 	}
 	for b.Loop() {
 		for _, c := range clusters {
-			used, began := processorTime(b, c.pids), time.Now()
+			used, began := processorTime(b, c.pids()), time.Now()
 			c.send(b, l.moves)
 			c.wall += time.Since(began)
-			c.cpu += processorTime(b, c.pids) - used
+			c.cpu += processorTime(b, c.pids()) - used
 		}
 	}
 	now, moves := clusters[0], float64(b.N*l.clients*l.moves)
@@ -64,21 +73,50 @@ func (l load) measure(b *testing.B, program string) {
 
 // cluster has the processes of one program, their clients, and the time of all rounds so far.
 type cluster struct {
-	pids      []int
+	program   string
+	configs   []*host.Config
+	processes []*exec.Cmd
 	clients   []*api.Client
 	cpu, wall time.Duration
 }
 
-func (l load) start(b *testing.B, program string) *cluster {
-	c, configs := &cluster{}, liveConference(b, l.nodes)
-	for _, config := range configs {
-		file := filepath.Join(config.IdentityFolder(), host.ConfigFile)
-		cmd := exec.CommandContext(b.Context(), program, "node", "--config", file)
-		must(b, cmd.Start())
-		b.Cleanup(func() { _ = cmd.Wait() }) // the end of the context has killed it
-		c.pids = append(c.pids, cmd.Process.Pid)
+func startCluster(b *testing.B, program string, nodes int) *cluster {
+	c := &cluster{program: program, configs: liveConference(b, nodes), processes: make([]*exec.Cmd, nodes)}
+	b.Cleanup(func() {
+		for i := range nodes {
+			c.kill(i)
+		}
+	})
+	for i := range nodes {
+		c.run(b, program, i)
 	}
-	leader := configs[0]
+	return c
+}
+
+// run starts the process of a node.
+func (c *cluster) run(b *testing.B, program string, i int) {
+	cmd := exec.Command(program, "node", "--config", filepath.Join(c.configs[i].IdentityFolder(), host.ConfigFile))
+	must(b, cmd.Start())
+	c.processes[i] = cmd
+}
+
+func (c *cluster) kill(i int) {
+	if cmd := c.processes[i]; cmd != nil {
+		_ = cmd.Process.Kill() // it may have ended
+		_ = cmd.Wait()
+	}
+}
+
+func (c *cluster) pids() (pids []int) {
+	for _, cmd := range c.processes {
+		pids = append(pids, cmd.Process.Pid)
+	}
+	return pids
+}
+
+func (l load) start(b *testing.B, program string) *cluster {
+	c := startCluster(b, program, l.nodes)
+	leader := c.configs[0]
 	makeLeader(b, leader)
 	id, err := identity.Open(leader.IdentityFolder(), nil)
 	must(b, err)

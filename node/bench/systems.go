@@ -78,7 +78,7 @@ func startParley(ctx context.Context, folder string, capitals int, through strin
 	}
 	err = await(ctx, "Parley", func() bool {
 		for i, h := range p.hosts {
-			if h.Node().IsLeader() && len(h.Node().Record()) > 0 {
+			if h.Node().IsLeader() && h.Node().Moves().Len() > 0 {
 				p.hosts[0], p.hosts[i] = p.hosts[i], p.hosts[0]
 				return true
 			}

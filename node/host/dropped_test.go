@@ -7,6 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -16,7 +17,7 @@ func TestASetAsideRecordIsReadUntilThatSucceeds(t *testing.T) {
 		t.Fatal(err)
 	}
 	aside := []terms.Entry{{Move: terms.Move{Verb: terms.VerbSay, Number: 1}}, {Move: terms.Move{Verb: terms.VerbSay, Number: 2}}}
-	present := func() []terms.Entry { return aside[:1] }
+	present := func() record.Moves { return record.MovesOf(aside[:1]) }
 	synctest.Test(t, func(t *testing.T) {
 		var a asideRecords
 		reads := 0

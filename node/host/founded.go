@@ -32,7 +32,7 @@ func (c *Config) WriteFounded() error {
 
 // markFounded writes FoundedFile, if the capital has a record on disk.
 func (h *Host) markFounded() {
-	if h.options.Memory || h.options.Founded || h.config.WasFounded() || len(h.node.Record()) == 0 {
+	if h.options.Memory || h.options.Founded || h.config.WasFounded() || h.node.Moves().Len() == 0 {
 		return
 	}
 	if !h.atHome() || !h.hasSettings() {

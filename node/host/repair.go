@@ -93,7 +93,7 @@ func readRecord(folder string, lastIndex func(storage.Stores) (uint64, error)) (
 	last, indexErr := lastIndex(stores)
 	f := record.NewFSM(record.Options{})
 	_, err = f.Load(stores, last)
-	return f.Entries(), errors.Join(indexErr, err)
+	return f.Moves().Entries(), errors.Join(indexErr, err)
 }
 
 // Repair repairs a capital whose record differs from that of a majority. It closes the capital, and

@@ -7,8 +7,9 @@ import "slices"
 func (f *FSM) Clone() *FSM {
 	f.mu.RLock()
 	defer f.mu.RUnlock()
-	c := NewFSM(Options{Terms: f.Terms, Decode: f.Decode})
-	c.state, c.record, c.applied, c.term = f.state.Clone(), slices.Clip(f.record), f.applied, f.term
+	c := NewFSM(f.forReading())
+	c.state, c.record, c.applied, c.term = f.state.Clone(), f.record, f.applied, f.term
+	c.record.parts, c.record.hashes = slices.Clip(f.record.parts), f.record.hashes.clone()
 	c.format.Store(f.format.Load())
 	c.vouched.Store(f.Vouched())
 	return c

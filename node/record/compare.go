@@ -11,7 +11,10 @@ import (
 )
 
 // Entries returns the moves in the backup. The caller must not change them.
-func (b *Backup) Entries() []terms.Entry { return b.snapshot.record }
+func (b *Backup) Entries() []terms.Entry {
+	b.decoding.Do(func() { b.entries = b.snapshot.record.Entries() })
+	return b.entries
+}
 
 // NotIn returns the end of this record, from the first move that the other record does not have in
 // the same place.

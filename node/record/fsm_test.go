@@ -86,7 +86,7 @@ func TestRecordedMoves(t *testing.T) {
 	if r := applyMove(t, f, 12, refused); r.Sequence != 4 || !r.Refused {
 		t.Errorf("Apply of a consent to an unknown plan = %+v, want a refusal that is recorded as move 4", r)
 	}
-	if record := f.Entries(); len(record) != 4 || record[3].Index != 12 {
+	if record := f.Moves().Entries(); len(record) != 4 || record[3].Index != 12 {
 		t.Errorf("got the record %+v, want 4 entries, the last one with index 12", record)
 	}
 	f.Mute()
@@ -103,7 +103,7 @@ func TestRestoreReplacesTheState(t *testing.T) {
 	if err := restore(f, b); err != nil {
 		t.Fatal(err)
 	}
-	if want := testFSM(t, 50); f.state.Hash() != want.state.Hash() || !reflect.DeepEqual(f.record, want.record) ||
+	if want := testFSM(t, 50); f.state.Hash() != want.state.Hash() || !reflect.DeepEqual(f.record.Entries(), want.record.Entries()) ||
 		f.applied != want.applied || f.term != want.term {
 		t.Error("the restored state differs from the state in the snapshot")
 	}
@@ -121,8 +121,8 @@ func TestRepeatedSnapshotIsVerifiedOnce(t *testing.T) {
 		decoded++
 		return terms.DecodeSubmission(entry)
 	}})
-	if err := errors.Join(restore(f, b), restore(f, b)); err != nil || decoded != 4 || len(f.Entries()) != 4 {
-		t.Errorf("%d entries were decoded, and the record has %d (error: %v), want 4 and 4", decoded, len(f.Entries()), err)
+	if err := errors.Join(restore(f, b), restore(f, b)); err != nil || decoded != 4 || f.Moves().Len() != 4 {
+		t.Errorf("%d entries were decoded, and the record has %d (error: %v), want 4 and 4", decoded, f.Moves().Len(), err)
 	}
 	applyMove(t, f, 9, testMove(3))
 	if err := restore(f, b); !errors.Is(err, errOldSnapshot) {
@@ -214,7 +214,7 @@ func TestForkedSnapshotIsRefused(t *testing.T) {
 	for _, moves := range []int{3, 50} { // fewer and more than the 7 moves of the record
 		f, other := testFSM(t, 7), NewFSM(Options{})
 		f.KeepRecord = true
-		for _, e := range testFSM(t, moves).record {
+		for _, e := range testFSM(t, moves).record.Entries() {
 			if e.Move.Number == 2 {
 				e.Move.Text = "another"
 			}
@@ -228,8 +228,8 @@ func TestForkedSnapshotIsRefused(t *testing.T) {
 		if moves < 7 {
 			want = errOldSnapshot
 		}
-		if err := restore(f, snapshotOf(t, testFSM(t, moves))); !errors.Is(err, want) || len(f.record) != max(7, moves)+1 {
-			t.Errorf("Restore of a snapshot with %d unchanged moves returned %v, and the record has %d entries; want %v and %d entries", moves, err, len(f.record), want, max(7, moves)+1)
+		if err := restore(f, snapshotOf(t, testFSM(t, moves))); !errors.Is(err, want) || f.record.Len() != max(7, moves)+1 {
+			t.Errorf("Restore of a snapshot with %d unchanged moves returned %v, and the record has %d entries; want %v and %d entries", moves, err, f.record.Len(), want, max(7, moves)+1)
 		}
 	}
 }
@@ -238,22 +238,22 @@ func TestForkedSnapshotIsRefused(t *testing.T) {
 func TestShorterSnapshotIsRefused(t *testing.T) {
 	f, other := testFSM(t, 7), testFSM(t, 3)
 	f.KeepRecord = true
-	again := other.record[len(other.record)-1].Move
+	again := other.record.At(other.record.Len() - 1).Move
 	applyMove(t, other, 99, again) // not recorded a second time
-	if err := restore(f, snapshotOf(t, other)); !errors.Is(err, errOtherRecord) || len(f.record) != 8 {
-		t.Errorf("Restore = %v, and the record has %d entries; want %v and 8 entries", err, len(f.record), errOtherRecord)
+	if err := restore(f, snapshotOf(t, other)); !errors.Is(err, errOtherRecord) || f.record.Len() != 8 {
+		t.Errorf("Restore = %v, and the record has %d entries; want %v and 8 entries", err, f.record.Len(), errOtherRecord)
 	}
 }
 
 func TestRecordHashes(t *testing.T) {
-	record := testFSM(t, 3*10).record
-	var h hashes
+	moves := testFSM(t, 3*10).record
+	record := moves.Entries()
 	for _, n := range []int{0, 5, 4, 10, len(record), 10 - 1, 2*10 + 1, 2 * 10, 1, len(record)} {
 		var want [32]byte
 		for i := range record[:n] {
 			want = hashEntry(want, &record[i])
 		}
-		if h.of(record[:n]) != want {
+		if moves.First(n).Hash() != want {
 			t.Errorf("the hash of %d entries is wrong", n)
 		}
 	}

@@ -34,7 +34,7 @@ func TestVouchesOfAReleaseHold(t *testing.T) {
 		t.Fatal(err)
 	}
 	// The snapshot ends before move 9, whose vouch the release made of the same eight moves.
-	made, signed := f.Vouch(), backup.snapshot.record[8].Move.Vouch
+	made, signed := f.Vouch(), backup.Entries()[8].Move.Vouch
 	if made.Length != 8 || !bytes.Equal(made.Hash, signed.Hash) {
 		t.Errorf("the snapshot gives the vouch %d %s, want 8 %s", made.Length, hex.EncodeToString(made.Hash), hex.EncodeToString(signed.Hash))
 	}
@@ -56,7 +56,7 @@ func TestBackupsOfEachGoOpen(t *testing.T) {
 		}
 		for what, forge := range map[string]func(*snapshot){
 			"hash":      func(s *snapshot) { s.hash[0]++ },
-			"signature": func(s *snapshot) { s.record[3].Move.Signature[0]++ },
+			"signature": func(s *snapshot) { data := s.record.parts[s.record.partOf(3)].data; data[len(data)-1]++ },
 		} {
 			forged, _ := ReadBackup(bytes.NewReader(content))
 			forge(&forged.snapshot)

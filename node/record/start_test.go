@@ -51,7 +51,7 @@ func BenchmarkStart(b *testing.B) {
 	runtime.ReadMemStats(&memory)
 	b.ReportMetric(float64(memory.HeapAlloc)/1e6, "MB")
 	b.ReportMetric(float64(len(stored))/1e6, "snapshot-MB")
-	if len(f.Entries()) != 100_001 {
-		b.Fatalf("the record has %d moves", len(f.Entries()))
+	if f.Moves().Len() != 100_001 {
+		b.Fatalf("the record has %d moves", f.Moves().Len())
 	}
 }

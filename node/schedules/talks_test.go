@@ -240,7 +240,7 @@ func (w *world) checkTalks() {
 		if m.Verb == terms.VerbPropose || m.Verb == terms.VerbObject || entries[i].Result.Refused {
 			continue
 		}
-		text := record.TextOf(entries[:i], m.Plan)
+		text := record.MovesOf(entries[:i]).TextOf(m.Plan)
 		author := text.Made.Move
 		if written := w.talks.made[author.Text].given; written.After(made.given) {
 			w.ledger.fail("unseen: %s %q counts for %q, which was written %v later", m.Verb, m.Text, author.Text, written.Sub(made.given))

@@ -194,7 +194,7 @@ func (d deeds) did(plan string, verbs ...terms.Verb) bool {
 
 // consented reports whether the capital has signed a consent since the adopted text was made.
 func (d deeds) consented(b *record.Backup, plan string) bool {
-	made := record.TextOf(b.Entries(), plan).Made.Result.Sequence
+	made := record.MovesOf(b.Entries()).TextOf(plan).Made.Result.Sequence
 	for number, m := range d.moves {
 		if m.Plan == plan && (number > made && m.Verb == terms.VerbConsent || number == made && !m.NoConsent) {
 			return true
