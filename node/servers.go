@@ -74,6 +74,15 @@ func (n *Node) updateServer(r *raft.Raft, w RaftServer, want []RaftServer) error
 	return n.setServer(r, w, now.Votes)
 }
 
+// RaftServers returns the machines in the latest configuration of this capital's log, which need not be committed.
+func (n *Node) RaftServers() []RaftServer {
+	r, err := n.currentRaft()
+	if err != nil {
+		return nil
+	}
+	return serversOf(r)
+}
+
 // serversOf returns the machines in Raft's current configuration.
 func serversOf(r *raft.Raft) (list []RaftServer) {
 	for _, s := range r.GetConfiguration().Configuration().Servers {

@@ -49,9 +49,9 @@ func (en *env) raftTime() time.Duration {
 	return time.Since(en.began)
 }
 
-// firstVoter returns the capital that leads at the start: the first whose node votes in Raft. A valid charter has one.
+// firstVoter returns the capital that leads at the start: the first whose node votes in Raft. Once that is expelled, it is the next.
 func (en *env) firstVoter() *capital {
-	return en.capitals[slices.IndexFunc(en.capitals, func(c *capital) bool { return c.votes })]
+	return en.capitals[max(0, slices.IndexFunc(en.capitals, func(c *capital) bool { return c.votes && en.isMember(c.id) }))]
 }
 
 // isMember reports whether the record has a capital as a member. A live cluster refuses for itself those that it has expelled.
@@ -71,13 +71,21 @@ func (en *env) ownPlans() []terms.PlanView {
 	return slices.DeleteFunc(en.state.Plans(), isEarlier)
 }
 
+// procedureOf returns the procedure of a proposed plan, with its own voters.
+func (en *env) procedureOf(v *terms.PlanView) *terms.Procedure {
+	if en.changesMembers {
+		return en.state.Charter().ProcedureOf(v) // the scenario's charter also lists the newcomers
+	}
+	return en.scenario.Charter.Procedure(v.Procedure)
+}
+
 // progressOf returns how far a plan has come in the record.
 func (en *env) progressOf(plan string) hold.Progress {
 	v := en.state.Outline(plan)
 	if v == nil {
 		return hold.Progress{}
 	}
-	stages := en.scenario.Charter.ProcedureOf(v).Stages
+	stages := en.procedureOf(v).Stages
 	stage := slices.IndexFunc(stages, func(s terms.Stage) bool { return s.Name == v.Stage })
 	p := hold.Progress{Version: v.Version, Phase: hold.Over, Stage: stage}
 	switch v.Outcome {
@@ -134,7 +142,7 @@ func (en *env) isOverdue(plan string) bool {
 	if v == nil || v.Outcome != terms.Open {
 		return false
 	}
-	return slices.ContainsFunc(en.scenario.Charter.ProcedureOf(v).Stages, func(s terms.Stage) bool {
+	return slices.ContainsFunc(en.procedureOf(v).Stages, func(s terms.Stage) bool {
 		return s.Name == v.Stage && s.Closes != 0 && s.Closes < v.Opened && v.Closes == v.Opened
 	})
 }
@@ -142,7 +150,7 @@ func (en *env) isOverdue(plan string) bool {
 // stageOf returns the first stage that asks the capital of an answer. It returns -1 if none does, or for another move.
 func (en *env) stageOf(m *terms.Move) int {
 	charter, v := &en.scenario.Charter, en.state.Outline(m.Plan)
-	procedure := charter.ProcedureOf(v)
+	procedure := en.procedureOf(v)
 	for i, s := range procedure.Stages {
 		if m.IsAnswer() && slices.Contains(slices.Concat(s.Members, charter.Holders(procedure, i, v.Terms)), m.Capital) {
 			return i

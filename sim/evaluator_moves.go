@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/scenarios/model"
 )
 
@@ -56,10 +57,13 @@ func (r judge) compareMoves(e *model.Expectation, facts *FindingFacts) (bool, st
 		}
 		isInTime := e.Within == nil || it.At.Sub(r.scenario.Start) <= *e.Within
 		if isInTime {
-			if slices.Min(c.counts) < max(1, e.Times) {
+			if r.fewest(e, c) < max(1, e.Times) {
 				c.lastNeeded = it.Move
 			}
 			c.counts[max(0, slices.Index(e.By, it.Move.Capital))]++
+			if i := slices.Index(e.By, it.Move.Subject()); i >= 0 && slices.Contains(r.ifMember, e.By[i]) { // a group leaves it out, as in a step
+				c.counts[i] = max(1, e.Times)
+			}
 		}
 		if r.brief {
 			continue
@@ -69,12 +73,20 @@ func (r judge) compareMoves(e *model.Expectation, facts *FindingFacts) (bool, st
 			inTime = append(inTime, it)
 		}
 	}
-	held := slices.Min(c.counts) >= max(1, e.Times)
+	held := r.fewest(e, c) >= max(1, e.Times)
 	facts.hasMoves = held
 	if r.brief {
 		return held, ""
 	}
 	return held, r.lineOfMoves(e, inTime, len(facts.Moves) > len(inTime))
+}
+
+// fewest returns how many moves each capital of e.By has made at least.
+func (r judge) fewest(e *model.Expectation, c *moveCounter) int {
+	if len(r.ifMember) == 0 || len(e.By) == 0 {
+		return slices.Min(c.counts)
+	}
+	return slices.Min(terse.Each(r.outsiders().List(e.By), func(id string) int { return c.counts[slices.Index(e.By, id)] }))
 }
 
 func (r judge) fits(e *model.Expectation, m *Played) bool {
@@ -109,7 +121,7 @@ func (r judge) lineOfMoves(e *model.Expectation, moves []*Item, hasLater bool) s
 		return fmt.Sprintf("no such move was %s", did)
 	}
 	var found []string
-	missing := slices.Clone(e.By)
+	missing := slices.Clone(r.outsiders().List(e.By))
 	for _, it := range moves {
 		what := fmt.Sprintf("%s by %s was %s %s after the start", verb, it.Move.Capital, did, it.At.Sub(r.scenario.Start))
 		if it.Move.Reason != "" {

@@ -154,7 +154,7 @@ func (rh *rehearsal) cueNow(c *capital, p *pending) cue {
 		x.text = rh.state.Outline(m.Plan).Terms
 	}
 	if x.Phase > hold.Unproposed && isVote(m.Verb) && !rh.state.IsAsked(m.Plan, c.id) { // a late answer to an earlier stage
-		stages := rh.scenario.Charter.ProcedureOf(rh.state.Outline(m.Plan)).Stages
+		stages := rh.procedureOf(rh.state.Outline(m.Plan)).Stages
 		for x.Stage > 0 && !slices.Contains(stages[x.Stage].Members, c.id) {
 			x.Stage--
 		}

@@ -22,6 +22,16 @@ func (s *Scenario) Founding() *terms.Charter {
 	return s.Charter.Without(s.Newcomers)
 }
 
+// AtStart returns a charter that knows all capitals, and has the founders' procedures. [terms.Charter.ProcedureOf] needs that.
+func (s *Scenario) AtStart() *terms.Charter {
+	if len(s.Newcomers) == 0 {
+		return &s.Charter
+	}
+	c := s.Charter
+	c.Procedures = s.Founding().Procedures
+	return &c
+}
+
 // Subject returns the capital that a step admits or expels, or "".
 func (s Step) Subject() string {
 	if s.Move == nil {

@@ -28,7 +28,13 @@ func (l *LogView) agreement() logAgreement {
 	if l.Ends == nil {
 		known.Logs = l.wholeLogs()
 	}
-	capitals := terse.Each(l.Nodes, func(n LogNode) string { return n.Capital })
+	var capitals []string
+	for _, n := range l.Nodes {
+		if n.Outside == "" {
+			capitals = append(capitals, n.Capital)
+		}
+	}
+	known.Logs = slices.DeleteFunc(slices.Clone(known.Logs), func(log node.Log) bool { return !slices.Contains(capitals, log.Capital) })
 	a := logAgreement{sim.FinalLogs(known.StandingsOf(capitals)), map[string]uint64{}}
 	if len(a.Behind) == 0 {
 		return a
@@ -64,6 +70,9 @@ func (t *logTable) writeAgreement(a logAgreement) {
 func (t *logTable) agreementClauses(a logAgreement) []string {
 	if len(a.Latest) == len(t.Nodes) {
 		return []string{allNodes(len(t.Nodes)) + " have the same log"}
+	}
+	if len(slices.Concat(a.Behind, a.Conflicting, a.Hidden, a.Unread)) == 0 {
+		return []string{membersAgree}
 	}
 	clauses := otherLogs(t.Words, &a.FinalLogs, t.whoIsBehind(a))
 	if len(a.Latest) == 1 && len(a.Behind)+len(a.Conflicting) > 0 {

@@ -206,9 +206,9 @@ func (t *logTable) writePlans(hold string, held copies.Copy) {
 
 func (n *LogNode) states() string {
 	isTermShown := len(n.Entries) > 0 && n.Entries[len(n.Entries)-1].RaftTerm == n.RaftTerm
-	isNonVoter := !n.Votes && n.Read && n.State != "expelled"
+	isNonVoter := !n.Votes && n.Read && n.State != "expelled" && n.Outside == ""
 	all := wording.Without([]string{
-		terse.Only(n.State != "follower", n.State), terse.Only(n.Paused, "paused"), terse.Only(n.CutOff, "cut-off"),
+		n.Outside, terse.Only(n.State != "follower", n.State), terse.Only(n.Paused, "paused"), terse.Only(n.CutOff, "cut-off"),
 		terse.Only(isNonVoter, "non-voter"),
 		terse.Only(n.RaftTerm > 0 && !isTermShown, fmt.Sprint("Raft term ", n.RaftTerm)),
 	}, []string{""})

@@ -36,19 +36,44 @@ func unwritten(v syntax.Value, ids []string) []string {
 	return slices.DeleteFunc(slices.Clone(ids), func(id string) bool { return isWritten(v, id) })
 }
 
-// noteGroups sets [model.Step.IfMember], once the script is read.
-func (p *Parser) noteGroups(steps []syntax.Value) {
-	if !p.Scenario.ChangesMembers() {
+// noteGroups notes which capitals each step, plan and expectation names only through groups: see [model.Outsiders].
+func (p *Parser) noteGroups(f syntax.Value) {
+	s := p.Scenario
+	if !s.ChangesMembers() {
 		return
 	}
-	for i, v := range steps {
-		s := &p.Scenario.Script[i]
+	changing := p.canBeOutsiders()
+	for i, v := range f.At("script").AsList() {
+		step := &s.Script[i]
 		if by, given := v.Get("by"); given {
-			s.IfMember = unwritten(by, s.By)
-		} else if s.Move != nil { // {leave: everyone}
-			s.IfMember = unwritten(v.At(string(s.Move.Verb)), s.By)
+			step.IfMember = unwritten(by, step.By)
+		} else if step.Move != nil { // {leave: everyone}
+			step.IfMember = unwritten(v.At(string(step.Move.Verb)), step.By)
+		}
+		if v.Has("when") || v.Has("if") {
+			step.IfMemberInConditions = unwritten(v.At("if"), unwritten(v.At("when"), changing))
+		}
+		if step.Trigger != nil {
+			step.Trigger.IfMember = unwritten(v.At("when"), changing)
 		}
 	}
+	for i, v := range p.wholePlans {
+		s.Plans[i].IfMember = unwritten(v, changing)
+	}
+	for i, v := range f.At("expect").AsList() {
+		s.Expect[i].IfMember = unwritten(v, changing)
+	}
+}
+
+// canBeOutsiders lists the newcomers, and the capitals that a step expels.
+func (p *Parser) canBeOutsiders() []string {
+	ids := slices.Clone(p.Scenario.Newcomers)
+	for _, s := range p.Scenario.Script {
+		if id := s.Subject(); id != "" && s.Move.Verb == terms.VerbExpel {
+			ids = syntax.Union(ids, id)
+		}
+	}
+	return ids
 }
 
 // checkMembers reports what keeps the founders from starting alone, or a step from ever changing the members.
@@ -69,19 +94,11 @@ func (p *Parser) checkMembers(f syntax.Value) {
 
 // checkAdmissions refuses to admit a capital that is always a member.
 func (p *Parser) checkAdmissions(steps []syntax.Value) {
-	canBeOut := map[string]bool{}
-	for _, id := range p.Scenario.Newcomers {
-		canBeOut[id] = true
-	}
-	for _, s := range p.Scenario.Script {
-		if s.Subject() != "" && s.Move.Verb == terms.VerbExpel {
-			canBeOut[s.Subject()] = true
-		}
-	}
+	canBeOut := p.canBeOutsiders()
 	for i, s := range p.Scenario.Script {
-		if id := s.Subject(); id != "" && !canBeOut[id] {
+		if id := s.Subject(); id != "" && !slices.Contains(canBeOut, id) {
 			p.Reject(steps[i].At("admit"), `%s is a member from the start; under "capitals", write {%[1]s: {founder: false}}`, id)
-			canBeOut[id] = true // one message is enough
+			canBeOut = append(canBeOut, id) // one message is enough
 		}
 	}
 }

@@ -94,7 +94,7 @@ func (b *Book) countingStages(v *terms.PlanView) (all []Stage) {
 // plan, and the last stage of any other plan.
 func (r *Run) readFaultlessVotes() map[string][]Stage {
 	ideal := r.Faultless()
-	b := New(&ideal.Scenario.Charter)
+	b := New(ideal.Scenario.AtStart())
 	for i := range ideal.Record {
 		b.Take(&ideal.Record[i])
 	}

@@ -51,7 +51,7 @@ func (r *Run) Delaying(m *sim.Played) []*Failure {
 	if m.Fate.HasEnded() {
 		x.until = model.NonZero(m.Fate.Ended)
 	}
-	b := New(&r.scenario.Charter)
+	b := New(r.scenario.AtStart())
 	b.Know(r)
 	last := r.lastWithoutQuorum(x.Capital, x.from, x.lastHeld(r.report.EndedAt))
 	return b.machines.failuresDuring(x.Capital, x.from, last)

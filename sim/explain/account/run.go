@@ -26,7 +26,7 @@ func OfRecord(r *sim.Report, plan string) *Plan { return ReadRecord(r)(plan) }
 
 // ReadRecord is like [OfRecord], but reads the record once for any number of plans.
 func ReadRecord(r *sim.Report) func(plan string) *Plan {
-	b := New(&r.Scenario.Charter)
+	b := New(r.Scenario.AtStart())
 	b.KnowOnlyRecord()
 	for i := range r.Record {
 		b.Take(&r.Record[i])
@@ -45,7 +45,7 @@ func ReadRecord(r *sim.Report) func(plan string) *Plan {
 // bookAtEnd returns a book that has read the whole record of a run.
 func bookAtEnd(run *Run) *Book {
 	r := run.report
-	b := New(&r.Scenario.Charter)
+	b := New(r.Scenario.AtStart())
 	b.Know(run)
 	for i := range r.Record {
 		b.Take(&r.Record[i])
@@ -75,7 +75,8 @@ type Run struct {
 	withheld []*sim.Played // answers: see [sim.Fate.IsWithheld]
 	released []*sim.Played // answers that the script held for a time, and that were lost afterwards
 
-	hasEarlyMoves bool // see [sim.Played.Early]
+	hasEarlyMoves  bool // see [sim.Played.Early]
+	changesMembers bool // so Raft's voters are those of [sim.Report.VotersAt]
 
 	ledger     func() outages.Ledger
 	failures   func() []*Failure
@@ -104,6 +105,7 @@ func RunOf(s *model.Scenario, r *sim.Report) *Run {
 	AddFates(r)
 	run := &Run{scenario: s, report: r, makers: map[moveID]Maker{}, heldBy: map[string][]*heldMove{}}
 	run.faulted = r.On == "" // the version for a party does not say where it ran
+	run.changesMembers = r.Scenario != nil && r.Scenario.ChangesMembers()
 	run.deciding = new(sync.Map)
 	run.replays = sync.OnceValue(func() *replays { return replaysOf(r) })
 	run.able = new(sync.Map)

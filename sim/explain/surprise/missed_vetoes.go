@@ -22,7 +22,7 @@ type MissedVeto struct {
 func MissedVetoes(s *model.Scenario, r *sim.Report) (all []MissedVeto) {
 	for i := range r.Plans {
 		v := &r.Plans[i]
-		if v.Outcome != terms.Rejected || veto.By(veto.BallotIn(&s.Charter), v) == nil {
+		if v.Outcome != terms.Rejected || veto.By(veto.BallotIn(s.AtStart()), v) == nil {
 			continue
 		}
 		m := missed{scenario: s, report: r, vetoed: v}

@@ -17,7 +17,7 @@ func (f *finder) notReached(i int) Surprise {
 	for j := range f.report.Plans {
 		v := &f.report.Plans[j]
 		missesIt := v.Outcome == terms.Rejected && awaits(step, v.ID, terms.Vetoed) && !awaits(step, v.ID, terms.Rejected)
-		if missesIt && f.scenario.Origin.IsEarlier() && veto.By(veto.BallotIn(&f.scenario.Charter), v) != nil {
+		if missesIt && f.scenario.Origin.IsEarlier() && veto.By(veto.BallotIn(f.scenario.AtStart()), v) != nil {
 			return Surprise{Kind: AwaitsVetoed, Step: i, Plan: v.ID}
 		}
 	}

@@ -23,7 +23,8 @@ type transport struct {
 	noted      moment     // when commit was noted
 	commit     uint64
 	peers      map[raft.ServerID]progress
-	lastFailed time.Time // when the last failed heartbeat returned, or will return
+	removed    map[raft.ServerID]uint64 // the Raft term in which each peer was removed, until its replication ends
+	lastFailed time.Time                // when the last failed heartbeat returned, or will return
 }
 
 // progress is what the transport has seen of the replication for one peer.
@@ -116,6 +117,7 @@ func (t *transport) deposed(term uint64) bool {
 func (t *transport) replicated(id raft.ServerID, term uint64, answerTerm *uint64, err error) error {
 	t.noteCommit()
 	t.note(id, term, func(p *progress) { p.returned++ })
+	t.exitIfRemoved(id, term)
 	if err == nil {
 		return nil
 	}

@@ -11,7 +11,7 @@
 //   - Nodes that start draw two numbers each, and so do a new leader's goroutines for each peer.
 //     These numbers are dealt one by one: see deal.go.
 //   - A few of Raft's goroutines race with each other, or reach a select with two ready cases, of
-//     which Go picks one at random. See node.go and transport.go.
+//     which Go picks one at random. See node.go, transport.go and removal.go.
 //
 // To end those races, the transport changes three things. It answers the empty appends that a new
 // leader sends before its no-op. It gives an append the commit index from the start of its instant.

@@ -18,7 +18,7 @@ func Stopped(isPaused bool) string {
 	return "down"
 }
 
-// OfNode words a read, a snapshot or what a resumed leader does, and returns "" for any other item.
+// OfNode words a read, a snapshot, a change of the voters or what a resumed leader does, and returns "" for any other item.
 // It also reports whether Raft did that by itself, and not for a step.
 func (w Words) OfNode(it *sim.Item) (told string, isRafts bool) {
 	node := func() string { return w.WhoseAmid(it.Capital) + " node" }
@@ -29,6 +29,8 @@ func (w Words) OfNode(it *sim.Item) (told string, isRafts bool) {
 		return fmt.Sprintf("%s still believes that it leads, in term %d", node(), it.RaftTerm), true
 	case it.Kind == sim.ItemStepsDown:
 		return node() + " steps down", true
+	case it.Kind == sim.ItemVoters:
+		return fmt.Sprintf("the voters are now %s; a quorum is %d of %d", w.ListAmid(it.Voters), len(it.Voters)/2+1, len(it.Voters)), true
 	case it.Read != nil:
 		return w.read(it), false
 	case it.Kind == sim.ItemSnapshot && s == nil:

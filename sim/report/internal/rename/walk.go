@@ -15,7 +15,7 @@ var fields = map[Kind][]string{
 		"Capital.ID", "Capital", "Capitals", "By", "Against", "Members", "Among", "ReservedTo", "Value.Set",
 		"Proposers", "Amenders", "Callers", "Binds", "Consented", "Bound", "News.To",
 		"Consent", "Object", "Abstain", "Absent", "Objected", "Abstained", "Silent", "Left", "With", "Caller", "Accuser",
-		"Link.From", "Link.To", "Sides", "Leader", "Via", "UncommittedEntry.Nodes",
+		"Link.From", "Link.To", "Sides", "Leader", "Via", "UncommittedEntry.Nodes", "Item.Voters", "Newcomers", "IfMember",
 	},
 	Plan: {"Plan.ID", "Plan", "Condition.To", "Violated", "Replaces", "ReplacedBy", "RivalOf", "Rival"},
 	Step: {"Step.ID", "Step"},
