@@ -1,19 +1,16 @@
 package why
 
 import (
-	"slices"
-
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/analysis/faultfile"
 )
 
-// makersOf returns the capitals of a step, without those that its group has left out because they were no members.
 func (f *changeFinder) makersOf(step int) []string {
-	s := &f.scenario.Script[step]
-	return slices.DeleteFunc(slices.Clone(s.By), func(id string) bool {
-		isOwn := func(it sim.Item) bool { return it.Move != nil && it.Move.Pos == s.Pos && it.Move.Capital == id }
-		return slices.Contains(s.IfMember, id) && !slices.ContainsFunc(f.base.Timeline, isOwn)
-	})
+	if makers := faultfile.MakersOf(&f.scenario.Script[step], f.base); len(makers) > 0 {
+		return makers
+	}
+	return f.scenario.Script[step].By // the step was not played
 }
 
 // votingOf returns the procedure of a plan, with the voters that it had in the run.

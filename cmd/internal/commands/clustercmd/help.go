@@ -73,7 +73,7 @@ it switches to another node, and warns you if none has a leader.
 
 Exit status:
   0  success
-  1  the backup was altered or, with --keep, a plan ends differently
+  1  the backup was altered or, with --keep, the file ends differently
   2  invalid arguments or input file, or no cluster was found
   3  a technical failure, such as a lost quorum`
 

@@ -93,6 +93,11 @@ func (e *Engine) whatIf(ctx context.Context, q *question) (*whatIf, error) {
 	answer.Notation = q.s.Notation
 	if !q.Preview {
 		answer.Steps, answer.Lanes = q.handles(), q.lanes()
+		for i := range answer.Steps {
+			if makers := faultfile.MakersOf(&q.s.Script[i], run.Report); len(makers) > 0 {
+				answer.Steps[i].Nodes = makers
+			}
+		}
 		answer.Plans, answer.Terms = q.planChoices(), q.termChoices()
 	}
 	if q.reading.hasPrograms {

@@ -56,6 +56,7 @@ func filmOf(run *Run) filmRun {
 	}
 	f.EndsAt, f.RaftEnd, f.Still = int64(r.EndedAt), millis(max(r.RaftTime, 0)), len(run.Events) == 0
 	machines := newMachines(f.Capitals, r.Record, run.Events)
+	machines.beginWithout(s.Newcomers)
 	stops := stopsOf(r.Timeline, run.Events)
 	small, leftOut := findDetails(run.Events, run.Messages, f.Capitals)
 	var all []*stop

@@ -56,7 +56,7 @@ const (
 	spanLeader  = "leader"
 	spanStalled = "stalled" // the node runs, but cannot record a move
 
-	spanExpelled = "expelled" // a decision of the others, and no fault
+	spanExpelled = "expelled" // or not admitted yet: a decision of the others, and no fault
 	spanInForce  = "in-force"
 )
 
@@ -152,8 +152,9 @@ func courseOf(run *filmRun, played *Run, told *politics) *course {
 	p.addMarks(w)
 	p.addTexts(told.history, w)
 	p.addStakes(told.stakes)
+	p.addOutsiders(record, s.Newcomers, w)
 	if !run.Still {
-		p.addBands(p.holdingsOf(&s.Charter, record, played.Events), told.history)
+		p.addBands(p.hideOutsiders(p.holdingsOf(&s.Charter, record, played.Events)), told.history)
 		p.addFaults(s)
 		p.addLeaders()
 		p.addStalls()

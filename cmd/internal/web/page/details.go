@@ -80,6 +80,7 @@ type detailFinder struct {
 	fates   map[requestID]int64          // of the answers to requests for votes that were lost or held back
 
 	replication
+	configurations []configuration // in the order in which they were first stored
 }
 
 type arrival struct {
@@ -101,7 +102,7 @@ func requestOf(answer *network.Message) requestID {
 
 func newDetailFinder(events []sim.Event, traffic []network.Message, capitals []filmCapital) *detailFinder {
 	f := &detailFinder{events: events, places: map[string]int{}, arrived: map[arrival]*network.Message{}, fates: map[requestID]int64{},
-		replication: newReplication(capitals)}
+		replication: newReplication(capitals), configurations: configurationsIn(events, capitals)}
 	for i, c := range capitals {
 		f.places[c.ID], f.names = i, append(f.names, c.Name)
 	}

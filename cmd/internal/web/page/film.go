@@ -247,7 +247,7 @@ type filmReach struct {
 
 	CutOff    []int `json:"cut_off,omitempty"`    // only on a live page: who runs, but cannot record because of broken or slow lines
 	DiskError []int `json:"disk_error,omitempty"` // only on a live page: who has a Machine.DiskError
-	Voters    []int `json:"voters,omitempty"`     // only on a live page: who votes in Raft, if the nodes have said it
+	Voters    []int `json:"voters,omitempty"`     // who votes in Raft, if that can change and the nodes have said it
 
 	Blocked string `json:"blocked,omitempty"` // only on a live page: see Live.SetBlockedElection
 

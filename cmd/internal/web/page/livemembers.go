@@ -5,8 +5,6 @@ import (
 	"time"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/report/wording"
-	"github.com/parley-sim/parley/sim/text"
 )
 
 // expelledRole is the role of a node that no longer counts, whether it runs or not. See roleCode.
@@ -137,38 +135,4 @@ func (l *Live) showStarting(c int, at time.Time) {
 	l.starting[c], l.heard[c] = true, true
 	t := l.raftTime(at)
 	l.add(t, nil, &happenings{Roles: [][4]float64{{millis(t), float64(c), startingRole, 0}}})
-}
-
-// expulsionLabels names the plans that an expulsion has adopted. The longest label comes first.
-func (l *Live) expulsionLabels(e *terms.Entry) []string {
-	var adopted []string
-	_, events := e.SplitEvents()
-	for _, x := range events {
-		if x.Kind == terms.EventDecided && x.Detail == string(terms.Adopted) {
-			adopted = append(adopted, wording.Clean(l.politics.words.Plan(x.Plan)))
-		}
-	}
-	if adopted == nil {
-		return []string{"expelled"}
-	}
-	return []string{"expelled; adopted as a result: " + text.Join(adopted, "and"), "expelled"}
-}
-
-// addExpulsions adds a span for each time in which a capital is expelled. Call it after addPlans.
-func (l *Live) addExpulsions(p *plotter) {
-	open := map[string]int{} // by capital: the index of its span
-	for i := range l.entries {
-		for _, e := range l.entries[i].Result.Events {
-			switch e.Kind {
-			case terms.EventExpelled:
-				open[e.Capitals[0]] = len(p.Spans)
-				p.Spans = append(p.Spans, span{Kind: spanExpelled, Lanes: l.placesOf(e.Capitals), Words: l.expulsionLabels(&l.entries[i]),
-					From: int64(e.Time), FromOrder: p.entryOrders[i], To: p.run.EndsAt, Open: true})
-			case terms.EventAdmitted:
-				if at, wasExpelled := open[e.Capitals[0]]; wasExpelled {
-					p.Spans[at].endAt(int64(e.Time), p.entryOrders[i])
-				}
-			}
-		}
-	}
 }

@@ -33,6 +33,7 @@ type machines struct {
 	first    []time.Duration // for each move: how long after the start of the run a machine first applied it; -1 if none has
 	machines []machine       // the present state of each machine, in the order of capitals
 	exact    bool            // the events include sim.EventState, which older traces and clusters lack
+	voters   []int           // in Raft; nil unless the scenario changes its members
 }
 
 // machine is the state of a capital's machine.
@@ -44,6 +45,9 @@ type machine struct {
 	held    held
 	paused  float64 // as in happenings.Paused
 	stands  bool    // it has begun its Raft term, as a candidate
+
+	outside float64    // expelledRole or notAdmittedRole; 0 for a member
+	shown   [2]float64 // the role and the Raft term that the page has
 }
 
 // held is the content of an item of happenings.Held.
@@ -72,8 +76,12 @@ func (m *machines) take(e *sim.Event, out *happenings) {
 			out.Lines = append(out.Lines, filmLine{T: t, From: from, To: to, Cut: e.Line.Cut, Held: e.Line.Held, Drop: e.Line.Drop,
 				Slow: millis(e.Line.Slow), Jitter: millis(e.Line.Jitter), Entries: e.Line.LosesEntries})
 		}
-	case sim.EventReach:
-		out.Reach = append(out.Reach, filmReach{T: t, Majority: placesIn(m.capitals, e.Majority), Record: placesIn(m.capitals, e.CanRecord)})
+	case sim.EventReach, sim.EventVoters:
+		if e.Voters != nil {
+			m.voters = placesIn(m.capitals, e.Voters)
+			m.showRoles(t, out)
+		}
+		out.Reach = append(out.Reach, filmReach{T: t, Majority: placesIn(m.capitals, e.Majority), Record: placesIn(m.capitals, e.CanRecord), Voters: m.voters})
 	}
 	c := placeIn(m.capitals, e.Capital)
 	if c < 0 {
@@ -143,7 +151,7 @@ func (m *machines) take(e *sim.Event, out *happenings) {
 	}
 	if role != x.role || term != x.term {
 		x.role, x.term = role, term
-		out.Roles = append(out.Roles, [4]float64{t, place, role, float64(term)})
+		m.showRoles(t, out)
 	}
 	if paused != x.paused {
 		x.paused = paused
@@ -157,6 +165,8 @@ func (m *machines) take(e *sim.Event, out *happenings) {
 		for i := x.applied; i < applied; i++ {
 			if m.first[i] < 0 {
 				m.first[i] = e.At
+				m.takeMembers(&m.record[i])
+				m.showRoles(t, out)
 			}
 		}
 		x.applied = applied

@@ -18,7 +18,7 @@ const mostStored = 1 << 12
 // replication is what a detailFinder remembers of the logs and the leaders.
 type replication struct {
 	replicas  []replica
-	voters    []int
+	voters    []int             // by the charter: see detailFinder.votersFor
 	committed map[uint64]uint64 // by index: the term of the entry that the first machine to commit it had
 	highest   uint64            // of these indexes
 	oldEntry  raftsteps.End     // the last one that a leader may not count: its index, and the leader's term
@@ -95,7 +95,7 @@ func (f *detailFinder) takeRole(i, c int) {
 	switch m, sender := f.cause(e); {
 	case e.Role == "Leader":
 		r.leads, r.heard = e.RaftTerm, map[int]time.Duration{}
-		for _, voter := range f.voters {
+		for voter := range f.replicas { // also those that become voters later
 			r.heard[voter] = e.At
 		}
 		f.findOldEntry(i, c)
@@ -111,7 +111,7 @@ func (f *detailFinder) takeRole(i, c int) {
 // leadership.
 func (f *detailFinder) silence(leader int, now time.Duration) time.Duration {
 	var since []time.Duration
-	for _, voter := range f.voters {
+	for _, voter := range f.votersFor(leader) {
 		if voter == leader {
 			since = append(since, 0)
 		} else {
@@ -157,7 +157,7 @@ func (f *detailFinder) findOldEntry(i, leader int) {
 	if l.leads == 0 || l.log[f.highest+1] >= l.leads { // it has no old entry that is not committed
 		return
 	}
-	logs := raftsteps.Logs{Voters: f.voters, Committed: f.highest, TermAt: func(c int, index uint64) uint64 { return f.replicas[c].log[index] }}
+	logs := raftsteps.Logs{Voters: f.votersFor(leader), Committed: f.highest, TermAt: func(c int, index uint64) uint64 { return f.replicas[c].log[index] }}
 	entry, found := logs.OldEntry(leader, l.leads, l.last)
 	if told := (raftsteps.End{Index: entry.Index, Term: l.leads}); found && told != f.oldEntry {
 		f.oldEntry = told

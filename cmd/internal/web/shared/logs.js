@@ -4,7 +4,7 @@
 import { and, h, patch, put, setText } from "./dom.js";
 import { widthOf } from "./labels.js";
 import { at, indexRow, logRow, termClass } from "./logrows.js";
-import { DOWN, STARTING } from "./model.js";
+import { DOWN, EXPELLED, NOT_ADMITTED, STARTING } from "./model.js";
 import { FEW } from "./network.js";
 
 const BOX = 36; // px, with the space between boxes
@@ -61,7 +61,8 @@ export class Logs {
     this.boxWidth = this.exact ? Math.ceil(Math.max(MOVE_BOX, ...widths)) : BOX;
     const room = Math.max(Math.floor(forBoxes / this.boxWidth), this.exact ? 2 : 5);
     const logs = run.logsAt(t);
-    const all = run.members(t).map((c) => ({ c, log: logs[c], name: run.name(c), role: run.role[c].at(t)[0],
+    const shown = run.live ? run.members(t) : [...run.capitals.keys()]; // a live page does not ask an expelled node
+    const all = shown.map((c) => ({ c, log: logs[c], name: run.name(c), role: run.role[c].at(t)[0],
       does: run.stateAt(c, t), term: run.role[c].at(t)[1], ...run.held[c].at(t), commit: run.commitAt(c, t) }));
     const machines = this.exact ? folded(all, this.height) : all;
     const state = JSON.stringify([width, this.back, this.index, this.chosen, run.moves(t), machines.map((m) => ({ ...m, log: [...m.log] }))]);
@@ -146,7 +147,7 @@ export class Logs {
 
   /** status says what a machine is. It names a snapshot that ends before the first index in view. */
   status({ role, does, term, commit, snapshot, noVote }, first) {
-    if (role === STARTING) return does;
+    if ([STARTING, NOT_ADMITTED, EXPELLED].includes(role)) return does;
     return [does, (term > 0 || role !== DOWN) && `term ${term}`, this.exact && role !== DOWN && `commit ${commit}`,
       noVote && role !== DOWN && "cannot vote yet",
       snapshot > 0 && snapshot < first && `snapshot to ${snapshot}`].filter(Boolean).join(" · ");

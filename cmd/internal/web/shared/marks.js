@@ -2,7 +2,7 @@
 // colour, so a reader need not see the colours.
 
 const REPAIRS = ["heal", "restart", "release", "resume"];
-const OF_NODES = ["read", "snapshot", "skipped", "installed", "still-leads", "steps-down"]; // neither faults nor moves that wait
+const OF_NODES = ["read", "snapshot", "skipped", "installed", "still-leads", "steps-down", "voters"]; // neither faults nor moves that wait
 
 /** kindOf returns the kind of mark for a step. */
 export function kindOf(step) {

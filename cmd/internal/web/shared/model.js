@@ -9,8 +9,8 @@ import { Axis } from "./axis.js";
 import { hasFault } from "./signs.js";
 
 // The roles of a machine. One that only asks for pre-votes is no candidate yet.
-export const DOWN = 0, FOLLOWER = 1, CANDIDATE = 2, LEADER = 3, ASKS_ONLY = 4, EXPELLED = 5, STARTING = 6;
-const ROLES = ["down", "follower", "candidate", "leader", "pre-vote", "expelled", "starting"];
+export const DOWN = 0, FOLLOWER = 1, CANDIDATE = 2, LEADER = 3, ASKS_ONLY = 4, EXPELLED = 5, STARTING = 6, NOT_ADMITTED = 7;
+const ROLES = ["down", "follower", "candidate", "leader", "pre-vote", "expelled", "starting", "not admitted"];
 
 // The kinds of messages.
 export const HEARTBEAT = 0, COMMIT = 1, APPEND = 2, PREVOTE = 3, VOTE = 4, TIMEOUT = 5, SNAPSHOT = 6, CALL = 7;
@@ -295,7 +295,7 @@ export class Run {
     return this.committed.get(index);
   }
 
-  /** votes says whether a capital's node votes in Raft at Raft time t. Only in a running conference can that change. */
+  /** votes says whether a capital's node votes in Raft at Raft time t. An admission or an expulsion changes that. */
   votes(c, t) {
     return this.reach.at(t)?.voters?.includes(c) ?? this.capitals[c].votes;
   }
@@ -307,7 +307,7 @@ export class Run {
 
   /** voteless returns the voters whose machines run at Raft time t, but take no part in elections. */
   voteless(t) {
-    return this.capitals.flatMap((capital, c) => (capital.votes && this.held[c].at(t).noVote && this.role[c].at(t)[0] !== DOWN ? [c] : []));
+    return this.capitals.flatMap((_, c) => (this.votes(c, t) && this.held[c].at(t).noVote && this.role[c].at(t)[0] !== DOWN ? [c] : []));
   }
 
   /** plansAt returns all plans after k moves, in the order in which they were proposed. */

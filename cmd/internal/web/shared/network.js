@@ -3,11 +3,11 @@
 
 import { and, h, put, s, setText } from "./dom.js";
 import { LEAST, crosses, boxOf, keepApart, widthOf } from "./labels.js";
-import { ASKS_ONLY, CANDIDATE, DOWN, EXPELLED, LEADER, STARTING } from "./model.js";
+import { ASKS_ONLY, CANDIDATE, DOWN, EXPELLED, LEADER, NOT_ADMITTED, STARTING } from "./model.js";
 import { faultSign, kindOf, legendOf } from "./signs.js";
 
 /** @param {number} role */
-const isAbsent = (role) => role === DOWN || role === EXPELLED || role === STARTING;
+const isAbsent = (role) => role === DOWN || role === EXPELLED || role === STARTING || role === NOT_ADMITTED;
 
 const SIZE = 420; // the machines are drawn in a square of this size
 const CENTRE = SIZE / 2;
@@ -133,7 +133,7 @@ export class Network {
       if (role === EXPELLED) classes.push("expelled");
       if (role === CANDIDATE || role === ASKS_ONLY) classes.push("candidate");
       if (role === LEADER) classes.push(c === leader ? "leader" : "deposed");
-      if (voteless.includes(c) || role === STARTING) classes.push("voteless");
+      if (voteless.includes(c) || role === STARTING || role === NOT_ADMITTED) classes.push("voteless");
       const follows = !run.votes(c, t) && reach?.record.includes(c); // reach.majority has only voters
       if (reach && !reach.majority.includes(c) && !follows) classes.push(reach.record.includes(c) ? "relayed" : "apart");
       this.nodes[c].g.setAttribute("class", classes.join(" "));
@@ -251,6 +251,8 @@ export class Network {
     }
     const expelled = roles.flatMap(([role], c) => (role === EXPELLED ? [run.name(c)] : []));
     if (expelled.length) parts.push(`${and(expelled)} ${expelled.length === 1 ? "is" : "are"} expelled.`);
+    const waiting = roles.flatMap(([role], c) => (role === NOT_ADMITTED ? [run.name(c)] : []));
+    if (waiting.length) parts.push(`${and(waiting)} ${waiting.length === 1 ? "is" : "are"} not admitted.`);
     const starting = roles.flatMap(([role], c) => (role === STARTING ? [run.name(c)] : []));
     if (starting.length) parts.push(`${and(starting)} ${starting.length === 1 ? "is" : "are"} starting.`);
     if (voteless.length) {

@@ -65,7 +65,7 @@ func TestAdmitAndExpelSayWhatTheyDoToTheVote(t *testing.T) {
 		m.Want(0, "expel "+id+" --as "+map[string]string{"dune": "north,isle", "north": "isle"}[id])
 		m.Want(0, "say goodbye --as all", "South", "Isle")
 	}
-	m.Want(0, "record --keep "+filepath.Join(t.TempDir(), "s.yaml"), "6 moves and 1 fault.", "Dune's statement", "capitals that joined later: {slow:")
+	m.Want(0, "record --keep "+filepath.Join(t.TempDir(), "s.yaml"), "15 moves and 2 faults.")
 
 	view := harness.StartParley(t, "view", "--data", m.Folder, "--no-open")
 	response, err := http.Get(view.Address())

@@ -70,7 +70,7 @@ func TestAClusterGrowsAndShrinks(t *testing.T) {
 	const expelled = "Minsk is expelled, and cannot consent. The others can denounce truce"
 	m.Want(0, "propose peace --replaces truce --set buffer=30 --as all", "yes 3/3", expelled)
 	m.Want(0, "terms", expelled)
-	m.Want(1, "record --keep "+filepath.Join(t.TempDir(), "kept.yaml"), "keeps the original ones")
+	m.Want(0, "record --keep "+filepath.Join(t.TempDir(), "kept.yaml"), "the outcome matches")
 
 	backup := filepath.Join(t.TempDir(), "backup")
 	m.Want(0, "backup -o "+backup)
@@ -106,6 +106,7 @@ func TestReleasedCommandLinesKeepTheVoters(t *testing.T) {
 	m.Want(0, "admit cape --role mediator --as all --new-folder "+elsewhere, "admit cape --change-voters")
 	m.Want(0, "propose aid --set convoys=4 --as kyiv", "yes 1/3")
 	m.Want(0, "admit cape --votes-like oslo --as all", "make Cape a voting member with a veto", "3 of 4", "Cape can veto")
+	m.Want(0, "record --keep "+filepath.Join(t.TempDir(), "kept.yaml"), "the outcome matches")
 	m.Want(0, "crash minsk")
 	harness.WantText(t, inOwnProcess(m, 2, "restart"), "missing cape's data directory", "Restarted: minsk")
 	m.Want(0, "say back --as minsk")

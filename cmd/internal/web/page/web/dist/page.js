@@ -77,7 +77,7 @@
 
   // cmd/internal/web/shared/marks.js
   var REPAIRS = ["heal", "restart", "release", "resume"];
-  var OF_NODES = ["read", "snapshot", "skipped", "installed", "still-leads", "steps-down"];
+  var OF_NODES = ["read", "snapshot", "skipped", "installed", "still-leads", "steps-down", "voters"];
   function kindOf(step) {
     if (step.decided) return step.decided === "adopted" ? "adopted" : "failed";
     if (step.refused) return "refused";
@@ -423,7 +423,8 @@
   var ASKS_ONLY = 4;
   var EXPELLED = 5;
   var STARTING = 6;
-  var ROLES = ["down", "follower", "candidate", "leader", "pre-vote", "expelled", "starting"];
+  var NOT_ADMITTED = 7;
+  var ROLES = ["down", "follower", "candidate", "leader", "pre-vote", "expelled", "starting", "not admitted"];
   var HEARTBEAT = 0;
   var COMMIT = 1;
   var APPEND = 2;
@@ -751,7 +752,7 @@
       }
       return this.committed.get(index);
     }
-    /** votes says whether a capital's node votes in Raft at Raft time t. Only in a running conference can that change. */
+    /** votes says whether a capital's node votes in Raft at Raft time t. An admission or an expulsion changes that. */
     votes(c, t12) {
       return this.reach.at(t12)?.voters?.includes(c) ?? this.capitals[c].votes;
     }
@@ -761,7 +762,7 @@
     }
     /** voteless returns the voters whose machines run at Raft time t, but take no part in elections. */
     voteless(t12) {
-      return this.capitals.flatMap((capital, c) => capital.votes && this.held[c].at(t12).noVote && this.role[c].at(t12)[0] !== DOWN ? [c] : []);
+      return this.capitals.flatMap((_, c) => this.votes(c, t12) && this.held[c].at(t12).noVote && this.role[c].at(t12)[0] !== DOWN ? [c] : []);
     }
     /** plansAt returns all plans after k moves, in the order in which they were proposed. */
     plansAt(k) {
@@ -1194,7 +1195,7 @@
   }
 
   // cmd/internal/web/shared/network.js
-  var isAbsent = (role) => role === DOWN || role === EXPELLED || role === STARTING;
+  var isAbsent = (role) => role === DOWN || role === EXPELLED || role === STARTING || role === NOT_ADMITTED;
   var SIZE = 420;
   var CENTRE = SIZE / 2;
   var ABOVE = 6;
@@ -1316,7 +1317,7 @@
         if (role === EXPELLED) classes.push("expelled");
         if (role === CANDIDATE || role === ASKS_ONLY) classes.push("candidate");
         if (role === LEADER) classes.push(c === leader ? "leader" : "deposed");
-        if (voteless.includes(c) || role === STARTING) classes.push("voteless");
+        if (voteless.includes(c) || role === STARTING || role === NOT_ADMITTED) classes.push("voteless");
         const follows = !run.votes(c, t12) && reach?.record.includes(c);
         if (reach && !reach.majority.includes(c) && !follows) classes.push(reach.record.includes(c) ? "relayed" : "apart");
         this.nodes[c].g.setAttribute("class", classes.join(" "));
@@ -1432,6 +1433,8 @@
       }
       const expelled = roles.flatMap(([role], c) => role === EXPELLED ? [run.name(c)] : []);
       if (expelled.length) parts.push(`${and(expelled)} ${expelled.length === 1 ? "is" : "are"} expelled.`);
+      const waiting = roles.flatMap(([role], c) => role === NOT_ADMITTED ? [run.name(c)] : []);
+      if (waiting.length) parts.push(`${and(waiting)} ${waiting.length === 1 ? "is" : "are"} not admitted.`);
       const starting = roles.flatMap(([role], c) => role === STARTING ? [run.name(c)] : []);
       if (starting.length) parts.push(`${and(starting)} ${starting.length === 1 ? "is" : "are"} starting.`);
       if (voteless.length) {
@@ -1532,7 +1535,8 @@
       this.boxWidth = this.exact ? Math.ceil(Math.max(MOVE_BOX, ...widths2)) : BOX;
       const room = Math.max(Math.floor(forBoxes / this.boxWidth), this.exact ? 2 : 5);
       const logs = run.logsAt(t12);
-      const all = run.members(t12).map((c) => ({
+      const shown2 = run.live ? run.members(t12) : [...run.capitals.keys()];
+      const all = shown2.map((c) => ({
         c,
         log: logs[c],
         name: run.name(c),
@@ -1627,7 +1631,7 @@
     }
     /** status says what a machine is. It names a snapshot that ends before the first index in view. */
     status({ role, does, term, commit, snapshot, noVote }, first) {
-      if (role === STARTING) return does;
+      if ([STARTING, NOT_ADMITTED, EXPELLED].includes(role)) return does;
       return [
         does,
         (term > 0 || role !== DOWN) && `term ${term}`,
