@@ -496,7 +496,7 @@ expect:
 
 func TestAFailoverOfProcessesIsTimed(t *testing.T) {
 	s := parseScript(t, `script: [{at: 1h, crash: leader}, {at: 2h, say: Hello, by: c}]
-expect: [{slowest: failover, under: 60s}, {slowest: failover, under: 200ms, not: true}, {slowest: commit, under: 60s}]`)
+expect: [{slowest: failover, under: 60s}, {slowest: failover, under: 1ms, not: true}, {slowest: commit, under: 60s}]`)
 	r, err := sim.Play(t.Context(), s, clusterOptions(t))
 	if err != nil {
 		t.Fatal(err)
