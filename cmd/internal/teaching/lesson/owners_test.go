@@ -179,3 +179,12 @@ func TestWhichCopyOfAFileCounts(t *testing.T) {
 		}
 	}
 }
+
+func studentsOf(all []lesson.Summary) string {
+	var names []string
+	for _, g := range all {
+		names = append(names, g.Student)
+	}
+	slices.Sort(names)
+	return strings.TrimSpace(strings.Join(slices.Compact(names), " "))
+}

@@ -174,15 +174,6 @@ func TestWorkWithoutItsProgressFileIsNamed(t *testing.T) {
 	}
 }
 
-func studentsOf(all []lesson.Summary) string {
-	var names []string
-	for _, g := range all {
-		names = append(names, g.Student)
-	}
-	slices.Sort(names)
-	return strings.TrimSpace(strings.Join(slices.Compact(names), " "))
-}
-
 func TestUnusualHandIns(t *testing.T) {
 	l, work, _ := quickExercise()
 	other := solved(must(lesson.Find("1"))).and(files{"answers.yaml": "stored:\nconsents:\noutcome:"})
