@@ -73,7 +73,9 @@ func compareWithFaults(t testingT, s *model.Scenario, seed int64) (virtual *sim.
 func compareWithoutFaults(t testingT, s *model.Scenario, seed int64) *sim.Report {
 	t.Helper()
 	virtual, compared := compareWithFaults(t, s, seed)
-	if !compared {
+	if s.ChangesMembers() { // PlayFaults has a fixed quorum, and refuses the file
+		virtual = play(t.(*testing.T), s, sim.Options{Seed: &seed})
+	} else if !compared {
 		t.Fatalf("%s has no faults, but PlayFaults returned ErrNeedsRaft", s.ID)
 	}
 	direct, err := sim.PlayVariant(context.Background(), s, sim.Options{Seed: &seed, On: sim.Direct})
