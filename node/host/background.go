@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime/debug"
 	"time"
 
 	"go.uber.org/zap"
@@ -28,6 +29,7 @@ const (
 //   - It checks whether it was expelled, and whether its folder and its data file are still in their place.
 //   - If its record differs from that of a majority, it reports this: see Failed.
 //   - It records its latest signing key if a restore has brought back an earlier one.
+//   - It frees the memory that its start has needed.
 //   - It connects to new capitals.
 //   - It looks for dropped moves in the records that it has set aside.
 func (h *Host) runBackground(charter *terms.Charter, id *identity.Identity) {
@@ -51,6 +53,7 @@ func (h *Host) runBackground(charter *terms.Charter, id *identity.Identity) {
 	if h.options.EndWithFolder {
 		every(homeInterval, func() { _ = h.checkHome() }) // Failed gets the error
 	}
+	h.work.Go(h.freeStartMemory)
 	if h.stores.Lost != nil {
 		h.ownData()
 		every(checkInterval, h.ownData)
@@ -80,6 +83,22 @@ func (h *Host) runBackground(charter *terms.Charter, id *identity.Identity) {
 		h.work.Go(h.renewKey)
 		h.onChange(h.updateMembers)
 	})
+}
+
+// freeStartMemory waits until Raft has read the log again, which it does once it has a leader.
+// Reading a long record leaves as much garbage as the record takes.
+func (h *Host) freeStartMemory() {
+	const longRecord = 5000
+	moves := h.node.Moves()
+	if moves.Len() < longRecord {
+		return
+	}
+	ctx, cancel := context.WithTimeout(h.ctx, taskTime)
+	defer cancel()
+	for h.node.Progress().AppliedIndex < moves.End().Index && ctx.Err() == nil {
+		Pause(ctx, retryPause)
+	}
+	debug.FreeOSMemory()
 }
 
 // onChange calls a task whenever the record has changed, until the capital is closed. It also calls
