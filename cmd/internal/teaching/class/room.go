@@ -170,8 +170,8 @@ func (r *room) table(capital string) (t *recap.Table) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for id, n := range r.nodes {
-		if record := n.Record(); len(record) >= len(r.records[id]) { // after a restart, it is shorter for a moment
-			r.records[id] = record
+		if moves := n.Moves(); moves.Len() > len(r.records[id]) { // after a restart, it is shorter for a moment
+			r.records[id] = moves.Entries()
 		}
 	}
 	longest, outages := r.longest(), r.outagesLocked()
