@@ -53,7 +53,9 @@ func (h *Host) runBackground(charter *terms.Charter, id *identity.Identity) {
 	if h.options.EndWithFolder {
 		every(homeInterval, func() { _ = h.checkHome() }) // Failed gets the error
 	}
-	h.work.Go(h.freeStartMemory)
+	if h.stores.Started != nil {
+		h.work.Go(h.freeStartMemory)
+	}
 	if h.stores.Lost != nil {
 		h.ownData()
 		every(checkInterval, h.ownData)
@@ -90,15 +92,15 @@ func (h *Host) runBackground(charter *terms.Charter, id *identity.Identity) {
 func (h *Host) freeStartMemory() {
 	const longRecord = 5000
 	moves := h.node.Moves()
-	if moves.Len() < longRecord {
-		return
-	}
 	ctx, cancel := context.WithTimeout(h.ctx, taskTime)
 	defer cancel()
 	for h.node.Progress().AppliedIndex < moves.End().Index && ctx.Err() == nil {
 		Pause(ctx, retryPause)
 	}
-	debug.FreeOSMemory()
+	h.stores.Started()
+	if moves.Len() >= longRecord {
+		debug.FreeOSMemory()
+	}
 }
 
 // onChange calls a task whenever the record has changed, until the capital is closed. It also calls
