@@ -89,7 +89,7 @@ func UnsupportedParts(s *model.Scenario, on Backend) (all []*UnsupportedError) {
 	}
 	const isFixed = "a real node has fixed settings for snapshots"
 	m, noLine := &s.Machines, model.Position{}
-	refuse(s.ChangesMembers(), noLine, `"founder: false", "admit" or "expel"`, `a run starts and stops no nodes for them; use "parley admit" and "parley expel"`)
+	refuse(s.ChangesMembers(), noLine, `"founder: false", "admit" or "expel"`, "a script cannot add or remove real nodes")
 	refuse(m.NoPreVote, noLine, `"pre_vote: false"`, "a real node always uses pre-vote")
 	refuse(m.SnapshotThreshold > 0, noLine, `"snapshot_threshold"`, isFixed)
 	refuse(m.SnapshotInterval > 0 && m.SnapshotThreshold == 0, noLine, `"snapshot_interval"`, isFixed) // a threshold implies one

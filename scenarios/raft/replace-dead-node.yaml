@@ -18,6 +18,7 @@ script:
   - {at: day 5, propose: truce, by: south}
   - {at: day 6, consent: truce, by: cape}
 expect:
+  - {at: day 2, node: isle, role: down}
   - {at: day 3, logs: equal}
   - {leader: [south, cape]}
   - {plan: truce, outcome: adopted, node: [south, cape]}

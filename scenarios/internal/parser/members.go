@@ -32,8 +32,13 @@ func isWritten(v syntax.Value, id string) bool {
 }
 
 // unwritten returns those of some capitals that a value names only through groups.
-func unwritten(v syntax.Value, ids []string) []string {
-	return slices.DeleteFunc(slices.Clone(ids), func(id string) bool { return isWritten(v, id) })
+func unwritten(v syntax.Value, ids []string) (rest []string) {
+	for _, id := range ids {
+		if !isWritten(v, id) {
+			rest = append(rest, id)
+		}
+	}
+	return rest
 }
 
 // noteGroups notes which capitals each step, plan and expectation names only through groups: see [model.Outsiders].

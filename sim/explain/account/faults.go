@@ -307,8 +307,8 @@ func (b *Book) heldFor(v *terms.PlanView) (all []*heldMove) {
 			concerns = v.Agreement != nil && slices.ContainsFunc(v.Agreement.Steps, func(s terms.StepView) bool { return s.ID == m.Step })
 		case m.Incident != "": // an answer to a reported violation is no answer to a text
 			concerns = v.Agreement != nil
-		default: // any plan can wait for a pledge, for example
-			concerns = m.Verb != terms.VerbSay
+		default: // any plan can wait for a pledge, for example, but not for a statement or a motion on members
+			concerns = m.Verb != terms.VerbSay && m.Subject() == ""
 		}
 		if concerns && m.from <= b.now {
 			all = append(all, m)

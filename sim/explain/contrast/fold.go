@@ -15,8 +15,7 @@ func foldInto(rows []Row, r Row) []Row {
 	for i := range rows {
 		old := &rows[i]
 		like := old.Moves[0]
-		isSameMove := like.Verb == m.Verb && like.Plan == m.Plan && like.Term == m.Term && like.Step == m.Step
-		isSameMove = isSameMove && old.Stage == r.Stage
+		isSameMove := isAlike(like, m) && old.Stage == r.Stage
 		hasCapital := slices.ContainsFunc(old.Moves, func(x *terms.Move) bool { return x.Capital == m.Capital })
 		hasSameNotes := old.Due == r.Due && reflect.DeepEqual(old.Trigger, r.Trigger) && slices.Equal(old.Shared, r.Shared)
 		if isSameMove && !hasCapital && hasSameNotes && old.IsEdited == r.IsEdited && reflect.DeepEqual(old.Cells, r.Cells) {

@@ -109,7 +109,7 @@ func (x *comparison) pairWithOriginal(p *pair) {
 }
 
 func isAlike(a, b *terms.Move) bool {
-	return a.Verb == b.Verb && a.Plan == b.Plan && a.Term == b.Term && a.Step == b.Step
+	return a.Verb == b.Verb && a.Plan == b.Plan && a.Term == b.Term && a.Step == b.Step && a.Subject() == b.Subject()
 }
 
 func (x *comparison) identify(side int, m *move) identity {
@@ -118,7 +118,7 @@ func (x *comparison) identify(side int, m *move) identity {
 		id.steps[side], id.steps[1-side] = m.step, x.otherStep(side, m)
 		return id
 	}
-	id.plan, id.subject = m.Plan, m.Term+m.Step
+	id.plan, id.subject = m.Plan, m.Term+m.Step+m.Subject()
 	if m.IsAnswer() {
 		id.version = cmp.Or(m.Version, m.version)
 	}

@@ -20,7 +20,8 @@ var MoveNouns = map[terms.Verb]string{"": "vote", terms.VerbConsent: "consent",
 	terms.VerbReport: "accusation", terms.VerbLift: "veto or objection withdrawal",
 	terms.VerbDenounce: "denunciation", terms.VerbWithdraw: "withdrawal", terms.VerbSay: "statement",
 	terms.VerbCall: "request to close the vote", terms.VerbUnpledge: "pledge withdrawal",
-	terms.VerbLeave: "departure", terms.VerbReturn: "return"}
+	terms.VerbLeave: "departure", terms.VerbReturn: "return",
+	terms.VerbAdmit: "vote on an admission", terms.VerbExpel: "vote on an expulsion"}
 
 var irregularPlurals = map[terms.Verb]string{
 	terms.VerbVeto:     "vetoes",
@@ -28,6 +29,8 @@ var irregularPlurals = map[terms.Verb]string{
 	terms.VerbUnpledge: "pledge withdrawals",
 	terms.VerbExtend:   "requests for more time",
 	terms.VerbLift:     "veto or objection withdrawals",
+	terms.VerbAdmit:    "votes on an admission",
+	terms.VerbExpel:    "votes on an expulsion",
 }
 
 // MoveNoun names a move briefly: "veto".
@@ -165,6 +168,9 @@ func (w Words) NoConsent(answers []account.Answer, failed []string, end string) 
 		}
 		if len(idle) > 0 {
 			lines = append(lines, w.Do(idle, "has", "have")+" not consented"+end)
+		}
+		if gone := account.Who(answers, func(a account.Answer) bool { return a.IsExpelled() && slices.Contains(idle, a.Capital) }); gone != nil {
+			lines = append(lines, "The rule still counts "+w.Amid(gone)+", although expelled capitals cannot vote.")
 		}
 		if len(idle) < len(g.who) {
 			lines = append(lines, "No consent from "+w.Amid(Without(g.who, idle))+" has been recorded.")

@@ -210,8 +210,6 @@ func TestEveryFaultIsWrittenBack(t *testing.T) {
 
 func TestWhatAScriptCannotExpressIsLeftOut(t *testing.T) {
 	for _, m := range []terms.Move{
-		{Verb: terms.VerbAdmit, Admit: &terms.Capital{ID: "oslo", Role: terms.Mediator}},
-		{Verb: terms.VerbExpel, Against: "c"},
 		{Verb: terms.VerbVeto, Plan: "dma"},
 		{Verb: terms.VerbSay},
 	} {

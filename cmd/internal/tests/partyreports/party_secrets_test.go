@@ -87,7 +87,7 @@ func TestVersionOfAPartyKeepsOthersSecrets(t *testing.T) {
 	told := 0 // scenarios in which the whole report shows the change
 	reporttest.EachScenario(t, func(t *testing.T, parse func() *model.Scenario) {
 		a, b := parse(), parse()
-		if len(a.Plans) == 0 {
+		if len(a.Plans) == 0 || a.ChangesMembers() { // such a scenario has no redacted copy
 			return
 		}
 		party := model.Everyone

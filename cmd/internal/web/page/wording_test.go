@@ -86,6 +86,9 @@ func TestAMoveHasOneWording(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			run := playUntraced(t, src)
 			checkWording(t, run)
+			if run.Scenario.ChangesMembers() { // such a scenario has no redacted copy
+				return
+			}
 			version, err := (&Run{Run: run.Run, For: run.Scenario.Charter.Capitals[1].ID}).shown()
 			if err != nil {
 				t.Fatal(err)

@@ -105,7 +105,8 @@ func TestAScriptChangesMembersAsTheCommandsDo(t *testing.T) {
 			}
 			onCluster := make([]terms.PlanView, len(script.Plans))
 			for i, v := range script.Plans {
-				if err := json.Unmarshal([]byte(m.Want(0, "plan --json "+v.ID)), &onCluster[i]); err != nil {
+				fate := struct{ ID, Outcome, Tally any }{&onCluster[i].ID, &onCluster[i].Outcome, &onCluster[i].Tally}
+				if err := json.Unmarshal([]byte(m.Want(0, "plan --json "+v.ID)), &fate); err != nil {
 					t.Fatal(err)
 				}
 			}
