@@ -117,3 +117,22 @@ func TestRaftsVotersFollowTheMembers(t *testing.T) {
 		t.Error("Raft's voters never changed")
 	}
 }
+
+func TestAnExpelledLeaderHandsOverWithoutAFailover(t *testing.T) {
+	s, err := scenarios.Parse("members.yaml", []byte("format: 2\ncapitals: [a, b, c]\nscript: [{expel: a, by: [b, c]}, {say: Hello, by: b}]"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r := play(t, s, sim.Options{}); r.Raft.Elections != 2 || len(r.Failovers) > 0 {
+		t.Errorf("got %d elections and the failovers %+v, want 2 and none", r.Raft.Elections, r.Failovers)
+	}
+}
+
+func TestRaftsOwnChangesAreNoSteps(t *testing.T) {
+	for key, move := range map[string]string{"join": "admit", "add": "admit", "promote": "admit", "remove": "expel"} {
+		_, err := scenarios.Parse("members.yaml", []byte("format: 2\ncapitals: [a, b, c]\nscript: [{"+key+": c}]"))
+		if want := "{" + move + ": c"; err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got the error %v, want one with %q", key, err, want)
+		}
+	}
+}
