@@ -95,7 +95,9 @@ func TestChangesOfMembersAreWrittenBack(t *testing.T) {
 			t.Fatalf("seed %d: the file ends with\n%s\nand the cluster with\n%s\n%s", seed, got, want, text)
 		}
 		for _, v := range y.state.Plans() {
-			isSame := func(x terms.PlanView) bool { return x.ID == v.ID && x.Outcome == v.Outcome && reflect.DeepEqual(x.Tally, v.Tally) }
+			isSame := func(x terms.PlanView) bool {
+				return x.ID == v.ID && x.Outcome == v.Outcome && reflect.DeepEqual(x.Tally, v.Tally)
+			}
 			if !slices.ContainsFunc(again.Plans, isSame) {
 				t.Fatalf("seed %d: %s does not end as %s with %v\n%s", seed, v.ID, v.Outcome, v.Tally, text)
 			}
