@@ -27,7 +27,6 @@ func (sub *submitter) refuseOutsider(c *capital) bool {
 		m.Time, m.Outcome = sub.now, string(node.Refused)
 		m.Code, m.Reason = terms.RefusedNotAllowed, c.id+why
 		m.Facts = &terms.RefusalFacts{Parts: []terms.Part{{Capitals: []string{c.id}}, {Words: why}}}
-		p.commit = 0 // this refusal ends no commit
 		sub.recorder.addToTimeline(p, nil)
 	}
 	if p.wait != nil {

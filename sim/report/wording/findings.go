@@ -100,6 +100,8 @@ func (w Words) expectedMove(e *model.Expectation, by []string) string {
 		subject = "a term"
 	case verb == terms.VerbDo || verb == terms.VerbConfirm:
 		subject = "an obligation"
+	case verb == terms.VerbAdmit || verb == terms.VerbExpel:
+		subject = "a capital"
 	}
 	return "the " + FillIn(phrases[e.Refused+e.Recorded].noun, subject) + terse.Only(len(by) > 0, " by "+w.ListAll(by))
 }
