@@ -174,7 +174,7 @@ func TestMistake(t *testing.T) {
 func TestStoryWithMachines(t *testing.T) {
 	p, _ := openEditor(t, func(text string) string { return text + "  - {at: 1h, crash: south}\n" }, 1440, 900, false)
 	click(p, ".views :last-child")
-	awaitHeadline(p, "Lapsed. The crash of South's node kept its objection from counting. The plan fails either way.")
+	awaitHeadline(p, "Lapsed. The plan fails with or without the faults.")
 	got := browser.Eval[string](p, `[...document.querySelectorAll(".terms-tab .story .line")].map((line) => line.innerText.replace(/\s+/g, " ")).join("|") + " / " + document.querySelector(".clock").textContent`)
 	if want := "Day 1 North proposes the plan.|Day 1 Harbour accepts. (automatic)|Day 16 The vote closes. / Day 16 · the end"; got != want {
 		t.Errorf("the page lists the events %q, want %q", got, want)
