@@ -33,7 +33,8 @@ func storyOfMembers(seed uint64, hasFaults bool) string {
 		target := pick(subject, pick(all...), "leader")
 		other := pick(slices.DeleteFunc(slices.Clone(all), func(id string) bool { return id == subject })...)
 		link := fmt.Sprintf("[%s, %s]", subject, other)
-		what := pick("crash: "+target, "crash: "+target, "isolate: "+target, "pause: "+target, "cut: "+link, "hold: "+link)
+		what := pick("crash: "+target, "crash: "+target, "isolate: "+target, "pause: "+target, "cut: "+link, "hold: "+link,
+			fmt.Sprintf("slow: %s, by: %dms", link, 30+r.IntN(150)))
 		step("%s, for: %dd", what, 1+r.IntN(3))
 	}
 	for day = 1; day <= 14; day++ {
@@ -115,6 +116,21 @@ func TestRaftsVotersFollowTheMembers(t *testing.T) {
 	}
 	if changes == 0 {
 		t.Error("Raft's voters never changed")
+	}
+}
+
+// A heartbeat is then under way when the leader removes the node.
+func TestAnExpulsionOverASlowLinkRepeats(t *testing.T) {
+	const story = "format: 2\ncapitals: [a, b, c, d]\nscript: [{slow: [a, c], by: 100ms, for: 2d}, {at: day 2, expel: c, by: everyone}, {at: day 4, say: hi, by: b}]"
+	s, err := scenarios.Parse("members.yaml", []byte(story))
+	if err != nil {
+		t.Fatal(err)
+	}
+	first := play(t, s, sim.Options{})
+	for range 12 {
+		if play(t, s, sim.Options{}).TraceHash != first.TraceHash {
+			t.Fatal("another run has another trace")
+		}
 	}
 }
 

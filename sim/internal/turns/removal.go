@@ -23,6 +23,9 @@ func (t *transport) exitIfRemoved(id raft.ServerID, term uint64) {
 	isRemoved := t.removed[id] == term
 	if isRemoved {
 		delete(t.removed, id)
+		p := t.peers[id]
+		p.exits++
+		t.peers[id] = p
 	}
 	t.mu.Unlock()
 	if isRemoved {

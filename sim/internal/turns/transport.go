@@ -32,6 +32,7 @@ type progress struct {
 	taken    uint64 // it has taken Raft's signal for the entries up to this index
 	stored   uint64 // the peer has confirmed the entries up to this index
 	returned int    // how many of its requests have ended
+	exits    int    // how often exitIfRemoved has ended it
 }
 
 func (t *transport) progress(id raft.ServerID) progress {
@@ -132,15 +133,16 @@ func (t *transport) replicated(id raft.ServerID, term uint64, answerTerm *uint64
 }
 
 func (t *transport) heartbeat(id raft.ServerID, to raft.ServerAddress, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
-	questions := t.node.questions.Load()
+	questions, exits := t.node.questions.Load(), t.progress(id).exits
 	err := t.preVoter.AppendEntries(id, to, req, resp)
 	if err != nil {
 		t.spreadFailures()
 		return err
 	}
-	// If the leader was asked to verify itself meanwhile, and then deposed, the goroutine would
-	// select between its end and another heartbeat. After an error it looks for its end first.
-	if t.node.questions.Load() != questions && t.deposed(req.Term) {
+	// If the leader was asked to verify itself meanwhile, and then was deposed or removed the peer, the goroutine
+	// would select between its end and another heartbeat. After an error it looks for its end first.
+	wasDeposed := t.node.questions.Load() != questions && t.deposed(req.Term)
+	if wasDeposed || t.progress(id).exits != exits {
 		rand.Int63()
 		return raft.ErrLeadershipLost
 	}
