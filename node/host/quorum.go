@@ -105,7 +105,7 @@ func HasQuorumWithout(voters, absent []string) bool {
 func (n *Network) Spares() int {
 	healthy := those(n.Voters, func(id string) bool {
 		x := n.machines[id]
-		isReady := x.State == leader || x.State == follower || x.State == candidate
+		isReady := x.State == leader || x.State == follower || x.State == candidate || x.State == Expelled // it votes until Raft removes it
 		isSound := x.StorageError == "" && x.unsaved == "" && x.History == n.machines[n.Leader].History
 		return n.Counts(id) && isReady && isSound
 	})

@@ -22,9 +22,13 @@ func (s *Session) MembersStatus(ctx context.Context) (st *host.ConferenceStatus,
 	st = s.Status(ctx, s.Reader, s.Consistency)
 	missed, notes := s.missedExpulsions(st)
 	markExpelled(st, missed)
-	if member, found := s.memberToRead(st); found && s.At == "" && isReadAtExpelled(st) {
+	if member, found := s.memberToRead(st); found && s.At == "" && (isExpelled(st, st.ReadAt) || isExpelled(st, st.Network.Leader)) {
+		consistency := node.Local
+		if st.Network.Leader != "" { // an expelled leader serves the members' reads, but not its own
+			consistency = s.Consistency
+		}
 		s.Reader = s.Interfaces(member)
-		st = s.Status(ctx, s.Reader, node.Local)
+		st = s.Status(ctx, s.Reader, consistency)
 		markExpelled(st, missed)
 	}
 	for _, x := range st.Capitals {
@@ -32,7 +36,7 @@ func (s *Session) MembersStatus(ctx context.Context) (st *host.ConferenceStatus,
 			notes += why + "\n"
 		}
 	}
-	if !isReadAtExpelled(st) {
+	if !isExpelled(st, st.ReadAt) {
 		return st, notes
 	}
 	if s.At != "" {
@@ -47,8 +51,8 @@ func (s *Session) MembersStatus(ctx context.Context) (st *host.ConferenceStatus,
 	return st, notes + "To read the expelled node's old record, run " + own + ".\n"
 }
 
-func isReadAtExpelled(st *host.ConferenceStatus) bool {
-	return slices.ContainsFunc(st.Capitals, func(x host.Machine) bool { return x.ID == st.ReadAt && x.State == host.Expelled })
+func isExpelled(st *host.ConferenceStatus, id string) bool {
+	return slices.ContainsFunc(st.Capitals, func(x host.Machine) bool { return x.ID == id && x.State == host.Expelled })
 }
 
 // memberToRead returns the member with the longest record among those that have answered.

@@ -57,5 +57,5 @@ func membersText(ctx context.Context, s *connect.Session, st *host.ConferenceSta
 		agreed := cmp.Or(strings.Join(o.By, ", "), "nobody")
 		notes += fmt.Sprintf("Open proposal to %s (agreed: %s). %s\n", aim, agreed, connect.WouldNeed(*charter, list, &o))
 	}
-	return wording.Clean(notes) + cure + "\n"
+	return wording.Clean(notes) + "\n" + cure
 }

@@ -48,3 +48,16 @@ func TestNobodyElseIsMadeToChangeTheVoters(t *testing.T) {
 	}
 	harness.WantText(t, stderr, "expel cedar --change-voters --as ash ")
 }
+
+func TestStatusSeesTheQuorumOfAnExpelledLeader(t *testing.T) {
+	t.Parallel()
+	m := upWith(t, "a b c")
+	m.Want(0, "chair a")
+	m.Want(0, "expel a --change-voters --as b")
+	m.Want(0, "crash b")
+	m.Want(0, "expel a --change-voters --as c")
+	m.Want(0, "propose truce --set x=1 --as c")
+	if out := m.Want(0, "status", "One more failure would lose the quorum"); strings.Contains(out, "No leader") {
+		t.Errorf("the cluster commits, but: %s", out)
+	}
+}
