@@ -37,11 +37,12 @@ func (m *machines) takeMembers(e *terms.Entry) {
 }
 
 // showRoles adds the roles that have changed. An expelled node keeps its role in Raft for as long as it votes.
+// A node that is down shows that.
 func (m *machines) showRoles(t float64, out *happenings) {
 	for c := range m.machines {
 		x := &m.machines[c]
 		now := [2]float64{x.role, float64(x.term)}
-		if x.outside != 0 && !slices.Contains(m.voters, c) {
+		if x.outside != 0 && x.role != 0 && !slices.Contains(m.voters, c) {
 			now[0] = x.outside
 		}
 		if now != x.shown {

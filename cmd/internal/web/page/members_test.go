@@ -6,6 +6,20 @@ import (
 	"testing"
 )
 
+// The page keeps the commit index of a node that is down, and must know that it is.
+func TestAnExpelledNodeCanBeDown(t *testing.T) {
+	f := filmOf(play(t, "members.yaml", []byte("format: 2\ncapitals: [a, b, c]\nscript: [{expel: a, by: everyone}, {crash: a}]")))
+	var roles []float64
+	for _, r := range f.Roles {
+		if r[1] == 0 {
+			roles = append(roles, r[2])
+		}
+	}
+	if !slices.Contains(roles, expelledRole) || roles[len(roles)-1] != 0 {
+		t.Errorf("A's roles are %v", roles)
+	}
+}
+
 func TestThePageFollowsTheMembers(t *testing.T) {
 	f := filmOf(play(t, "members.yaml", []byte(`format: 2
 capitals: [minsk, kyiv, london, {ankara: {founder: false}}]
