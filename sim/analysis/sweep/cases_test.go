@@ -153,6 +153,9 @@ func TestARangeInWholeDaysSaysSo(t *testing.T) {
 	if got := textOf(t, summaryOf(t, slowSouth, nil, "window=25h..120h").Answer()); strings.Contains(got, note) {
 		t.Errorf("this range has every minute, but: %s", got)
 	}
+	if got := textOf(t, summaryOf(t, slowSouth, nil, "window=1d..3d", "south.replies_in=1d..3d").Answer()); strings.Count(got, note) != 1 {
+		t.Errorf("want one note for two equal ranges: %s", got)
+	}
 }
 
 func TestAPlanThatOutlastsTheRunNamesTheHorizon(t *testing.T) {
