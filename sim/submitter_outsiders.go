@@ -10,10 +10,14 @@ import (
 // the runner refuses the move itself. Otherwise the report would blame the network for a decision of the members.
 
 // refuseOutsider refuses the first move in the queue of a capital that is no member, and reports whether it has.
-// A try that is under way ends first, and a move that the record has keeps its result.
+// A try that is under way ends first, and a move that the record has keeps its result. A move that a fault has held
+// up since before the expulsion waits for the repair, because its capital can be a member again by then.
 func (sub *submitter) refuseOutsider(c *capital) bool {
 	p := c.queue[0]
 	if sub.isMember(c.id) || p.result != nil {
+		return false
+	}
+	if p.wait != nil && (c.machine == nil || sub.machines.isCutOff(c)) {
 		return false
 	}
 	sub.machines.abandon(c, p.number)
@@ -34,12 +38,4 @@ func (sub *submitter) refuseOutsider(c *capital) bool {
 		p.wait.Answered = model.NonZero(sub.now)
 	}
 	return true
-}
-
-// refuseOutsiders refuses the moves that still wait for the nodes of expelled capitals.
-func (sub *submitter) refuseOutsiders() {
-	for _, c := range sub.capitals {
-		for len(c.queue) > 0 && sub.refuseOutsider(c) {
-		}
-	}
 }

@@ -43,11 +43,14 @@ func (s Step) Subject() string {
 // SeatingOf returns how a step changes the voters of later plans, or nil if it does not. It is not a part of the
 // step's move, because a variant of the scenario can have other procedures.
 func (s *Scenario) SeatingOf(step *Step) *terms.Seating {
-	switch {
-	case step.Subject() == "" || step.KeepsVoters:
+	if step.Subject() == "" || step.KeepsVoters {
 		return nil
-	case step.Move.Verb == terms.VerbAdmit:
-		return &terms.Seating{Seats: s.Charter.SeatsOf(step.Subject())}
 	}
-	return &terms.Seating{}
+	if step.Move.Verb == terms.VerbExpel {
+		return &terms.Seating{}
+	}
+	if seats := s.Charter.SeatsOf(step.Subject()); len(seats) > 0 {
+		return &terms.Seating{Seats: seats}
+	}
+	return nil
 }

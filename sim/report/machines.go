@@ -88,7 +88,7 @@ func nodeNotes(run *Run) (lines []wording.Line) {
 		say("Parley gave up on %s after repeated message losses. Another seed may give a different result.", moves)
 	}
 	if moves := waitingMoves(w, r, isUnloggedByLeader); moves != "" {
-		say(`No node stored %s, not even the leader, which had lost its quorum. `+
+		say(`No node stored %s, not even the old leader, which had lost its quorum. `+
 			`To leave an uncommitted entry in its log, use "cut" with %s before the move, and isolate it afterwards.`,
 			moves, text.Unbroken(`"only: entries"`))
 	}

@@ -220,6 +220,9 @@ func (t *teller) attempted(m *sim.Played) string {
 		return t.Noun(&m.Move, t.Plan) + " is due"
 	}
 	bare := terms.Move{Capital: m.Capital, Verb: m.Verb, Plan: m.Plan, Term: m.Term, Step: m.Step, Incident: m.Incident}
+	if m.Subject() != "" {
+		bare.Admit, bare.Against, bare.Seating = m.Admit, m.Against, m.Seating
+	}
 	return t.said(&bare, min(m.Version, len(t.Texts[m.Plan])), false, false).What
 }
 

@@ -54,6 +54,8 @@ func (p *Parser) noteGroups(f syntax.Value) {
 			step.IfMember = unwritten(by, step.By)
 		} else if step.Move != nil { // {leave: everyone}
 			step.IfMember = unwritten(v.At(string(step.Move.Verb)), step.By)
+		} else if step.Fault != nil && !step.IsFault() { // {read: everyone}
+			step.IfMember = unwritten(v.At(string(step.Fault.Kind)), step.Fault.Capitals)
 		}
 		if v.Has("when") || v.Has("if") {
 			step.IfMemberInConditions = unwritten(v.At("if"), unwritten(v.At("when"), changing))

@@ -65,12 +65,13 @@ func (x *comparison) differingGroups() (groups [][]*pair) {
 	type kind struct {
 		verb          terms.Verb
 		term, step    string
+		subject       string
 		changesResult bool
 	}
 	places := map[kind]int{}
 	for _, p := range x.pairs {
 		m := p.either()
-		k := kind{m.Verb, m.Term, m.Step, x.changesResult(p)}
+		k := kind{m.Verb, m.Term, m.Step, m.Subject(), x.changesResult(p)}
 		if !x.isRelevant(p) || !p.differs() && !k.changesResult {
 			continue
 		}

@@ -178,7 +178,7 @@ func (w Words) whyNotAdopted(p *account.Plan, failed []string) (why []Line, rule
 	if v.Outcome != terms.Withdrawn && w.Omitted == nil {
 		answers = append(answers, w.departures(p)...)
 		isExplained := func(a account.Answer) bool {
-			return IsEndedBy(a, terms.VerbLeave) && a.Attempt() == account.NoAttempt && a.Fault == nil
+			return isEndedByDeparture(a) && a.Attempt() == account.NoAttempt && a.Fault == nil
 		}
 		named = append(named, account.Who(p.Answers, isExplained)...)
 	}

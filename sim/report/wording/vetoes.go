@@ -73,12 +73,17 @@ func (w Words) hasNoVeto(who []string) string {
 
 func IsEndedBy(a account.Answer, verb terms.Verb) bool { return a.Ended != nil && a.Ended.By == verb }
 
-// departures says whose answers have ended because they left the talks. If the plan is not adopted, it also
+// isEndedByDeparture leaves out an expelled capital's veto, which has its own sentence.
+func isEndedByDeparture(a account.Answer) bool {
+	return IsEndedBy(a, terms.VerbLeave) || IsEndedBy(a, terms.VerbExpel) && a.Ended.Verb == terms.VerbConsent
+}
+
+// departures says whose answers have ended because they left the talks or were expelled. If the plan is not adopted, it also
 // names the other voters that have left.
 func (w Words) departures(p *account.Plan) (lines []string) {
 	var others []string
 	for _, a := range p.Answers {
-		if IsEndedBy(a, terms.VerbLeave) {
+		if isEndedByDeparture(a) {
 			lines = append(lines, w.departure(a, p.View))
 		} else if a.Away == account.Left && slices.Contains(p.View.Tally.Absent, a.Capital) {
 			others = append(others, a.Capital)
@@ -91,6 +96,9 @@ func (w Words) departures(p *account.Plan) (lines []string) {
 }
 
 func (w Words) departure(a account.Answer, v *terms.PlanView) string {
+	if IsEndedBy(a, terms.VerbExpel) {
+		return w.Name(a.Capital) + " was expelled, which cancelled " + w.EndedAnswer(a.Ended, v) + "."
+	}
 	return w.Name(a.Capital) + " left the talks, which cleared " + w.EndedAnswer(a.Ended, v) + "."
 }
 
