@@ -65,7 +65,11 @@ func distance(d *feasible.Deal) string {
 // hint tells the user of the workbench that one press is enough for a deal, which can be nil.
 func (q *question) hint(d *feasible.Deal) {
 	isOnePress := d != nil && len(d.Changes) == 1 && d.Changes[0].To != nil && d.Refusing == nil
-	q.say(terse.Only(q.shown != nil && isOnePress && q.supposed == nil && !q.s.Bargains(), "Click a value with ✓ to try it."))
+	if q.shown == nil || !isOnePress || q.supposed != nil || q.s.Bargains() {
+		return
+	}
+	isSilent := func(id string) bool { return feasible.PartyOf(q.s, id).Policy == nil } // on a draft, so no value may get a ✓
+	q.say(terse.Only(!slices.ContainsFunc(q.matrixOf(q.family).Parties, isSilent), "Click a value with ✓ to try it."))
 }
 
 // notKnown answers if each deal only steps around an objection.

@@ -124,6 +124,14 @@ func TestBoard(t *testing.T) {
 	}
 }
 
+func TestTheBoardPointsToNoTickThatItLacks(t *testing.T) {
+	const talks = "format: 2\ncapitals: {north: {}, south: {policy: {red_lines: [{line: river}]}}}\nterms: {line: {choice: [river, ridge]}, watch: {choice: [un, joint]}}\n" +
+		"plans: {truce: {terms: {line: river, watch: un}}}\nscript: [{propose: truce, by: north}]\n"
+	if got := shown(t, talks, ""); !strings.Contains(got, "A deal exists") || strings.Contains(got, "Click a value") {
+		t.Errorf("North has no policy, so no draft can pass, but: %s", got)
+	}
+}
+
 func TestAddDraft(t *testing.T) {
 	got := ask(t, newEngine(), "edit", object{"text": strait(t), "change": object{"plan": "strait", "draft": true}})
 	mustHave(t, "a new draft", shown(t, got["text"].(string), got["plan"].(string)), "The text of the North WOULD BE REJECTED South would refuse | Draft 2 WOULD BE REJECTED South would refuse", "open: draft-2")
