@@ -13,16 +13,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
-	"github.com/parley-sim/parley/node/internal/undertest"
 	"github.com/parley-sim/parley/node/terms"
 )
 
 // These benchmarks measure a conference with the settings of [node.LiveConfig], on disk and with
 // TLS. The results depend on the machine.
 //
-//	go test ./node/bench -run '^$' -bench 'LeaderCrash|Processes' -benchtime 1x
+//	go test ./node/bench -run '^$' -bench Processes -benchtime 1x
 
 // liveConference writes the folder of a conference with n capitals, and returns their settings.
 func liveConference(b *testing.B, n int) []*host.Config {
@@ -48,65 +46,6 @@ func liveConference(b *testing.B, n int) []*host.Config {
 		b.Fatal(err)
 	}
 	return c.Configs
-}
-
-// BenchmarkLeaderCrash measures the time from a leader's crash to the next recorded move, with five
-// capitals.
-func BenchmarkLeaderCrash(b *testing.B) {
-	configs := liveConference(b, 5)
-	hosts := make([]*host.Host, len(configs))
-	start := func(i int) {
-		h, err := host.Start(context.Background(), configs[i], host.Options{})
-		if err != nil {
-			b.Fatal(err)
-		}
-		hosts[i] = h
-	}
-	for i := range configs {
-		start(i)
-	}
-	defer func() {
-		for _, h := range hosts {
-			if err := h.Close(context.Background()); err != nil {
-				b.Error(err)
-			}
-		}
-	}()
-	submit := func(i int) {
-		ctx, cancel := context.WithTimeout(context.Background(), undertest.Patience)
-		defer cancel()
-		for {
-			r, err := hosts[i].Node().Submit(ctx, terms.Move{Verb: terms.VerbSay, Time: benchStart, Text: "Is anybody there?"})
-			if err == nil && r.Outcome == node.Recorded {
-				return
-			}
-			if ctx.Err() != nil {
-				b.Fatalf("Submit returned %+v, %v, want the move recorded", r, err)
-			}
-			time.Sleep(5 * time.Millisecond)
-		}
-	}
-	var times []time.Duration
-	for b.Loop() {
-		for range 5 {
-			for i := range hosts {
-				submit(i)
-			}
-			leader := slices.IndexFunc(hosts, func(h *host.Host) bool { return h.Node().IsLeader() })
-			if leader < 0 {
-				b.Fatal("there is no leader")
-			}
-			began := time.Now()
-			hosts[leader].Node().Crash()
-			submit((leader + 1) % len(hosts))
-			times = append(times, time.Since(began))
-			_ = hosts[leader].Close(context.Background()) // the crash has already stopped the node
-			start(leader)
-		}
-	}
-	slices.Sort(times)
-	b.ReportMetric(times[len(times)/2].Seconds(), "s/median")
-	b.ReportMetric(times[len(times)-1].Seconds(), "s/worst")
 }
 
 // capitalEnv names an environment variable with the path of a capital's config.json. If this
