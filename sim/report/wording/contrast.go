@@ -264,7 +264,8 @@ func (t Contraster) shortfall(p *account.Plan) string {
 		return terse.Only(p.View.Outcome == terms.Rejected, ":\nVETOED") + " by " + t.Amid(p.VetoedBy)
 	}
 	if yes, needed := t.ConsentsLacking(p.View); needed > 0 {
-		return fmt.Sprintf("\n(%d of the %s needed)", yes, text.Count(needed, "consent"))
+		silence := terse.Only(slices.ContainsFunc(p.Present().Answers, account.Answer.BySilence), ", counting silence")
+		return fmt.Sprintf("\n(%d of the %s needed%s)", yes, text.Count(needed, "consent"), silence)
 	}
 	return ""
 }

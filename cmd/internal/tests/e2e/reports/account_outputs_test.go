@@ -34,11 +34,15 @@ var sentenceKinds = map[string]*regexp.Regexp{
 	"silent":   regexp.MustCompile(`Silence counted as consent[^:;]*: no vote from ` + someNames + `|Silence counted as consent for ` + someNames + `[^:;]*`),
 }
 
+// otherSide is about parties that consent to the present version.
+var otherSide = regexp.MustCompile(someNames + ` had opposed an earlier version\.`)
+
 var toOldVersion = regexp.MustCompile(`version \d+ \(\d+\): (.*)|` + someNames + ` \w+ (?:to |on )?version \d`)
 
 // checkNoOtherAnswer checks that a text gives no party another answer. It returns to whom it gives one.
 func checkNoOtherAnswer(t *testing.T, output, text string, want, recorded answers) map[string]bool {
 	t.Helper()
+	text = otherSide.ReplaceAllString(text, "")
 	told := map[string]bool{}
 	for _, m := range toOldVersion.FindAllStringSubmatch(text, -1) {
 		for _, id := range idsIn(strings.Join(m[1:], " ")) {

@@ -124,8 +124,9 @@ func checkTries(t *testing.T, output, text string, tried tries, withNodes bool) 
 }
 
 var (
-	countOfConsents = regexp.MustCompile(`(?i)\b(\d+|both|all three)(?: of \d+)? (?:ha(?:s|ve) |would )?(?:consent|accept)`)
+	countOfConsents = regexp.MustCompile(`(?i)\b(\d+|both|all three)(?: of (?:the )?\d+)? (?:ha(?:s|ve) |would )?(?:consent|accept)`)
 	namedConsents   = regexp.MustCompile(someNames + ` (?:consented|accepts?)(?:[.,]| and that)|` + someNames + ` had [a-z ]+ instead of consenting`)
+	countInContrast = regexp.MustCompile(`\(\d+ of the \d+ consents? needed`) // it can be that of the run without faults
 )
 
 // checkNoSilenceConsents checks that a text neither counts more consents than were given, nor names a
@@ -138,7 +139,7 @@ func checkNoSilenceConsents(t *testing.T, output, text string, r *sim.Report) {
 			given[e.Move.Capital] = true
 		}
 	}
-	for _, m := range countOfConsents.FindAllStringSubmatch(text, -1) {
+	for _, m := range countOfConsents.FindAllStringSubmatch(countInContrast.ReplaceAllString(text, ""), -1) {
 		if n := map[string]int{"1": 1, "2": 2, "both": 2, "3": 3, "all three": 3}[strings.ToLower(m[1])]; n > len(given) {
 			t.Errorf("%s counts a silence as a consent; only %v consented: %s", output, given, m[0])
 		}
