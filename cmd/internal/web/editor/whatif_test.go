@@ -228,10 +228,14 @@ func parsed(t *testing.T, file []byte) *model.Scenario {
 	return s
 }
 
-// filmOf plays a file without the engine.
+// filmOf plays a file without the engine, in the format in which parley run reads it.
 func filmOf(t *testing.T, file []byte) (film any) {
 	t.Helper()
-	run, err := editor.LocalPlayer()(t.Context(), parsed(t, file), file)
+	s, err := scenarios.Parse("the scenario", edit.WithID(file, "untitled"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	run, err := editor.LocalPlayer()(t.Context(), s, file)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -284,7 +288,8 @@ func wrongChange(t *testing.T, before, after string, g object, step int) string 
 	// The editor writes out what a short file implies if a change needs that. The other steps then keep only their meaning.
 	hasNewPlan := g["verb"] == "propose" && len(b.Plans) == len(a.Plans)+1
 	gains := func(key string) bool { return !strings.Contains(before, key) && strings.Contains(after, key) }
-	pinsTime := strings.Count(after, "{at: ")-len(b.Script) > strings.Count(before, "{at: ")-len(a.Script) // of a step that had none
+	timesIn := func(text string) int { return strings.Count(text, "{at: ") + strings.Count(text, "- at: ") }
+	pinsTime := timesIn(after)-len(b.Script) > timesIn(before)-len(a.Script) // of a step that had none
 	isRewritten := pinsTime || gains("\nplans:") || gains("\nformat:") || strings.Count(after, "repeat:") < strings.Count(before, "repeat:")
 	// others returns the lines of the steps but one. With a fault, one repair can change or go.
 	others := func(s *model.Scenario, text string, own int) (lines, repairs []string) {
