@@ -2548,9 +2548,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   TORTIOUS ACTION, ARISING OUT OF OR IN CONNECTION WITH THE USE OR PERFORMANCE OF
   THIS SOFTWARE.
   
-  d3-selection 3.0.0
+  d3-selection 3.0.1
   
-  Copyright 2010-2021 Mike Bostock
+  Copyright 2010-2026 Mike Bostock
   
   Permission to use, copy, modify, and/or distribute this software for any purpose
   with or without fee is hereby granted, provided that the above copyright notice
@@ -2596,9 +2596,9 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   TORTIOUS ACTION, ARISING OUT OF OR IN CONNECTION WITH THE USE OR PERFORMANCE OF
   THIS SOFTWARE.
   
-  d3-zoom 3.0.0
+  d3-zoom 3.0.1
   
-  Copyright 2010-2021 Mike Bostock
+  Copyright 2010-2026 Mike Bostock
   
   Permission to use, copy, modify, and/or distribute this software for any purpose
   with or without fee is hereby granted, provided that the above copyright notice
@@ -2613,1264 +2613,1280 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   THIS SOFTWARE.
   
   */
-  var Cr = { value: () => {
+  var Ge = { value: () => {
   } };
-  function vt() {
-    for (var t12 = 0, e = arguments.length, n = {}, r; t12 < e; ++t12) {
-      if (!(r = arguments[t12] + "") || r in n || /[\s.]/.test(r)) throw new Error("illegal type: " + r);
-      n[r] = [];
+  function mt() {
+    for (var t12 = 0, n = arguments.length, e = {}, r; t12 < n; ++t12) {
+      if (!(r = arguments[t12] + "") || r in e || /[\s.]/.test(r)) throw new Error("illegal type: " + r);
+      e[r] = [];
     }
-    return new Dt(n);
+    return new St(e);
   }
-  function Dt(t12) {
+  function St(t12) {
     this._ = t12;
   }
-  function Or(t12, e) {
-    return t12.trim().split(/^|\s+/).map(function(n) {
-      var r = "", i = n.indexOf(".");
-      if (i >= 0 && (r = n.slice(i + 1), n = n.slice(0, i)), n && !e.hasOwnProperty(n)) throw new Error("unknown type: " + n);
-      return { type: n, name: r };
+  function Ue(t12, n) {
+    return t12.trim().split(/^|\s+/).map(function(e) {
+      var r = "", i = e.indexOf(".");
+      if (i >= 0 && (r = e.slice(i + 1), e = e.slice(0, i)), e && !n.hasOwnProperty(e)) throw new Error("unknown type: " + e);
+      return { type: e, name: r };
     });
   }
-  Dt.prototype = vt.prototype = { constructor: Dt, on: function(t12, e) {
-    var n = this._, r = Or(t12 + "", n), i, o = -1, u = r.length;
+  St.prototype = mt.prototype = { constructor: St, on: function(t12, n) {
+    var e = this._, r = Ue(t12 + "", e), i, o = -1, u = r.length;
     if (arguments.length < 2) {
-      for (; ++o < u; ) if ((i = (t12 = r[o]).type) && (i = $r(n[i], t12.name))) return i;
+      for (; ++o < u; ) if ((i = (t12 = r[o]).type) && (i = Ke(e[i], t12.name))) return i;
       return;
     }
-    if (e != null && typeof e != "function") throw new Error("invalid callback: " + e);
-    for (; ++o < u; ) if (i = (t12 = r[o]).type) n[i] = He(n[i], t12.name, e);
-    else if (e == null) for (i in n) n[i] = He(n[i], t12.name, null);
+    if (n != null && typeof n != "function") throw new Error("invalid callback: " + n);
+    for (; ++o < u; ) if (i = (t12 = r[o]).type) e[i] = $n(e[i], t12.name, n);
+    else if (n == null) for (i in e) e[i] = $n(e[i], t12.name, null);
     return this;
   }, copy: function() {
-    var t12 = {}, e = this._;
-    for (var n in e) t12[n] = e[n].slice();
-    return new Dt(t12);
-  }, call: function(t12, e) {
-    if ((i = arguments.length - 2) > 0) for (var n = new Array(i), r = 0, i, o; r < i; ++r) n[r] = arguments[r + 2];
+    var t12 = {}, n = this._;
+    for (var e in n) t12[e] = n[e].slice();
+    return new St(t12);
+  }, call: function(t12, n) {
+    if ((i = arguments.length - 2) > 0) for (var e = new Array(i), r = 0, i, o; r < i; ++r) e[r] = arguments[r + 2];
     if (!this._.hasOwnProperty(t12)) throw new Error("unknown type: " + t12);
-    for (o = this._[t12], r = 0, i = o.length; r < i; ++r) o[r].value.apply(e, n);
-  }, apply: function(t12, e, n) {
+    for (o = this._[t12], r = 0, i = o.length; r < i; ++r) o[r].value.apply(n, e);
+  }, apply: function(t12, n, e) {
     if (!this._.hasOwnProperty(t12)) throw new Error("unknown type: " + t12);
-    for (var r = this._[t12], i = 0, o = r.length; i < o; ++i) r[i].value.apply(e, n);
+    for (var r = this._[t12], i = 0, o = r.length; i < o; ++i) r[i].value.apply(n, e);
   } };
-  function $r(t12, e) {
-    for (var n = 0, r = t12.length, i; n < r; ++n) if ((i = t12[n]).name === e) return i.value;
+  function Ke(t12, n) {
+    for (var e = 0, r = t12.length, i; e < r; ++e) if ((i = t12[e]).name === n) return i.value;
   }
-  function He(t12, e, n) {
-    for (var r = 0, i = t12.length; r < i; ++r) if (t12[r].name === e) {
-      t12[r] = Cr, t12 = t12.slice(0, r).concat(t12.slice(r + 1));
+  function $n(t12, n, e) {
+    for (var r = 0, i = t12.length; r < i; ++r) if (t12[r].name === n) {
+      t12[r] = Ge, t12 = t12.slice(0, r).concat(t12.slice(r + 1));
       break;
     }
-    return n != null && t12.push({ name: e, value: n }), t12;
+    return e != null && t12.push({ name: n, value: e }), t12;
   }
-  var qt = "http://www.w3.org/1999/xhtml";
-  var se = { svg: "http://www.w3.org/2000/svg", xhtml: qt, xlink: "http://www.w3.org/1999/xlink", xml: "http://www.w3.org/XML/1998/namespace", xmlns: "http://www.w3.org/2000/xmlns/" };
-  function tt(t12) {
-    var e = t12 += "", n = e.indexOf(":");
-    return n >= 0 && (e = t12.slice(0, n)) !== "xmlns" && (t12 = t12.slice(n + 1)), se.hasOwnProperty(e) ? { space: se[e], local: t12 } : t12;
+  var tn = "http://www.w3.org/1999/xhtml";
+  var Rn = { svg: "http://www.w3.org/2000/svg", xhtml: tn, xlink: "http://www.w3.org/1999/xlink", xml: "http://www.w3.org/XML/1998/namespace", xmlns: "http://www.w3.org/2000/xmlns/" };
+  function dt(t12) {
+    var n = t12 += "", e = n.indexOf(":");
+    return e >= 0 && (n = t12.slice(0, e)) !== "xmlns" && (t12 = t12.slice(e + 1)), Rn.hasOwnProperty(n) ? { space: Rn[n], local: t12 } : t12;
   }
-  function Rr(t12) {
+  function Qe(t12) {
     return function() {
-      var e = this.ownerDocument, n = this.namespaceURI;
-      return n === qt && e.documentElement.namespaceURI === qt ? e.createElement(t12) : e.createElementNS(n, t12);
+      var n = this.ownerDocument, e = this.namespaceURI;
+      return e === tn && n.documentElement.namespaceURI === tn ? n.createElement(t12) : n.createElementNS(e, t12);
     };
   }
-  function Dr(t12) {
+  function Ze(t12) {
     return function() {
       return this.ownerDocument.createElementNS(t12.space, t12.local);
     };
   }
-  function Pt(t12) {
-    var e = tt(t12);
-    return (e.local ? Dr : Rr)(e);
+  function Dn(t12) {
+    var n = dt(t12);
+    return (n.local ? Ze : Qe)(n);
   }
-  function qr() {
+  function We() {
   }
-  function rt(t12) {
-    return t12 == null ? qr : function() {
+  function Ct(t12) {
+    return t12 == null ? We : function() {
       return this.querySelector(t12);
     };
   }
-  function Fe(t12) {
-    typeof t12 != "function" && (t12 = rt(t12));
-    for (var e = this._groups, n = e.length, r = new Array(n), i = 0; i < n; ++i) for (var o = e[i], u = o.length, a = r[i] = new Array(u), s2, c, l = 0; l < u; ++l) (s2 = o[l]) && (c = t12.call(s2, s2.__data__, l, o)) && ("__data__" in s2 && (c.__data__ = s2.__data__), a[l] = c);
-    return new A(r, this._parents);
+  function Je(t12) {
+    typeof t12 != "function" && (t12 = Ct(t12));
+    for (var n = this._groups, e = n.length, r = new Array(e), i = 0; i < e; ++i) for (var o = n[i], u = o.length, a = r[i] = new Array(u), s2, c, f = 0; f < u; ++f) (s2 = o[f]) && (c = t12.call(s2, s2.__data__, f, o)) && ("__data__" in s2 && (c.__data__ = s2.__data__), a[f] = c);
+    return new C(r, this._parents);
   }
-  function ce(t12) {
+  function je(t12) {
     return t12 == null ? [] : Array.isArray(t12) ? t12 : Array.from(t12);
   }
-  function Pr() {
+  function tr() {
     return [];
   }
-  function _t(t12) {
-    return t12 == null ? Pr : function() {
+  function en(t12) {
+    return t12 == null ? tr : function() {
       return this.querySelectorAll(t12);
     };
   }
-  function Br(t12) {
+  function nr(t12) {
     return function() {
-      return ce(t12.apply(this, arguments));
+      return je(t12.apply(this, arguments));
     };
   }
-  function Le(t12) {
-    typeof t12 == "function" ? t12 = Br(t12) : t12 = _t(t12);
-    for (var e = this._groups, n = e.length, r = [], i = [], o = 0; o < n; ++o) for (var u = e[o], a = u.length, s2, c = 0; c < a; ++c) (s2 = u[c]) && (r.push(t12.call(s2, s2.__data__, c, u)), i.push(s2));
-    return new A(r, i);
+  function er(t12) {
+    typeof t12 == "function" ? t12 = nr(t12) : t12 = en(t12);
+    for (var n = this._groups, e = n.length, r = [], i = [], o = 0; o < e; ++o) for (var u = n[o], a = u.length, s2, c = 0; c < a; ++c) (s2 = u[c]) && (r.push(t12.call(s2, s2.__data__, c, u)), i.push(s2));
+    return new C(r, i);
   }
-  function wt(t12) {
+  function rn(t12) {
     return function() {
       return this.matches(t12);
     };
   }
-  function Bt(t12) {
-    return function(e) {
-      return e.matches(t12);
+  function qn(t12) {
+    return function(n) {
+      return n.matches(t12);
     };
   }
-  var Xr = Array.prototype.find;
-  function Hr(t12) {
+  var rr = Array.prototype.find;
+  function ir(t12) {
     return function() {
-      return Xr.call(this.children, t12);
+      return rr.call(this.children, t12);
     };
   }
-  function Fr() {
+  function or() {
     return this.firstElementChild;
   }
-  function Ve(t12) {
-    return this.select(t12 == null ? Fr : Hr(typeof t12 == "function" ? t12 : Bt(t12)));
+  function ur(t12) {
+    return this.select(t12 == null ? or : ir(typeof t12 == "function" ? t12 : qn(t12)));
   }
-  var Lr = Array.prototype.filter;
-  function Vr() {
+  var ar = Array.prototype.filter;
+  function sr() {
     return Array.from(this.children);
   }
-  function Yr(t12) {
+  function cr(t12) {
     return function() {
-      return Lr.call(this.children, t12);
+      return ar.call(this.children, t12);
     };
   }
-  function Ye(t12) {
-    return this.selectAll(t12 == null ? Vr : Yr(typeof t12 == "function" ? t12 : Bt(t12)));
+  function lr(t12) {
+    return this.selectAll(t12 == null ? sr : cr(typeof t12 == "function" ? t12 : qn(t12)));
   }
-  function Ge(t12) {
-    typeof t12 != "function" && (t12 = wt(t12));
-    for (var e = this._groups, n = e.length, r = new Array(n), i = 0; i < n; ++i) for (var o = e[i], u = o.length, a = r[i] = [], s2, c = 0; c < u; ++c) (s2 = o[c]) && t12.call(s2, s2.__data__, c, o) && a.push(s2);
-    return new A(r, this._parents);
+  function fr(t12) {
+    typeof t12 != "function" && (t12 = rn(t12));
+    for (var n = this._groups, e = n.length, r = new Array(e), i = 0; i < e; ++i) for (var o = n[i], u = o.length, a = r[i] = [], s2, c = 0; c < u; ++c) (s2 = o[c]) && t12.call(s2, s2.__data__, c, o) && a.push(s2);
+    return new C(r, this._parents);
   }
-  function Xt(t12) {
+  function Pn(t12) {
     return new Array(t12.length);
   }
-  function Ue() {
-    return new A(this._enter || this._groups.map(Xt), this._parents);
+  function hr() {
+    return new C(this._enter || this._groups.map(Pn), this._parents);
   }
-  function bt(t12, e) {
-    this.ownerDocument = t12.ownerDocument, this.namespaceURI = t12.namespaceURI, this._next = null, this._parent = t12, this.__data__ = e;
+  function zt(t12, n) {
+    this.ownerDocument = t12.ownerDocument, this.namespaceURI = t12.namespaceURI, this._next = null, this._parent = t12, this.__data__ = n;
   }
-  bt.prototype = { constructor: bt, appendChild: function(t12) {
+  zt.prototype = { constructor: zt, appendChild: function(t12) {
     return this._parent.insertBefore(t12, this._next);
-  }, insertBefore: function(t12, e) {
-    return this._parent.insertBefore(t12, e);
+  }, insertBefore: function(t12, n) {
+    return this._parent.insertBefore(t12, n);
   }, querySelector: function(t12) {
     return this._parent.querySelector(t12);
   }, querySelectorAll: function(t12) {
     return this._parent.querySelectorAll(t12);
   } };
-  function Ke(t12) {
+  function pr(t12) {
     return function() {
       return t12;
     };
   }
-  function Gr(t12, e, n, r, i, o) {
-    for (var u = 0, a, s2 = e.length, c = o.length; u < c; ++u) (a = e[u]) ? (a.__data__ = o[u], r[u] = a) : n[u] = new bt(t12, o[u]);
-    for (; u < s2; ++u) (a = e[u]) && (i[u] = a);
+  function gr(t12, n, e, r, i, o) {
+    for (var u = 0, a, s2 = n.length, c = o.length; u < c; ++u) (a = n[u]) ? (a.__data__ = o[u], r[u] = a) : e[u] = new zt(t12, o[u]);
+    for (; u < s2; ++u) (a = n[u]) && (i[u] = a);
   }
-  function Ur(t12, e, n, r, i, o, u) {
-    var a, s2, c = /* @__PURE__ */ new Map(), l = e.length, p = o.length, m = new Array(l), d;
-    for (a = 0; a < l; ++a) (s2 = e[a]) && (m[a] = d = u.call(s2, s2.__data__, a, e) + "", c.has(d) ? i[a] = s2 : c.set(d, s2));
-    for (a = 0; a < p; ++a) d = u.call(t12, o[a], a, o) + "", (s2 = c.get(d)) ? (r[a] = s2, s2.__data__ = o[a], c.delete(d)) : n[a] = new bt(t12, o[a]);
-    for (a = 0; a < l; ++a) (s2 = e[a]) && c.get(m[a]) === s2 && (i[a] = s2);
+  function mr(t12, n, e, r, i, o, u) {
+    var a, s2, c = /* @__PURE__ */ new Map(), f = n.length, p = o.length, g = new Array(f), m;
+    for (a = 0; a < f; ++a) (s2 = n[a]) && (g[a] = m = u.call(s2, s2.__data__, a, n) + "", c.has(m) ? i[a] = s2 : c.set(m, s2));
+    for (a = 0; a < p; ++a) m = u.call(t12, o[a], a, o) + "", (s2 = c.get(m)) ? (r[a] = s2, s2.__data__ = o[a], c.delete(m)) : e[a] = new zt(t12, o[a]);
+    for (a = 0; a < f; ++a) (s2 = n[a]) && c.get(g[a]) === s2 && (i[a] = s2);
   }
-  function Kr(t12) {
+  function dr(t12) {
     return t12.__data__;
   }
-  function Qe(t12, e) {
-    if (!arguments.length) return Array.from(this, Kr);
-    var n = e ? Ur : Gr, r = this._parents, i = this._groups;
-    typeof t12 != "function" && (t12 = Ke(t12));
+  function yr(t12, n) {
+    if (!arguments.length) return Array.from(this, dr);
+    var e = n ? mr : gr, r = this._parents, i = this._groups;
+    typeof t12 != "function" && (t12 = pr(t12));
     for (var o = i.length, u = new Array(o), a = new Array(o), s2 = new Array(o), c = 0; c < o; ++c) {
-      var l = r[c], p = i[c], m = p.length, d = Qr(t12.call(l, l && l.__data__, c, r)), b = d.length, N = a[c] = new Array(b), S = u[c] = new Array(b), x = s2[c] = new Array(m);
-      n(l, p, N, S, x, d, e);
-      for (var T = 0, z = 0, H, O; T < b; ++T) if (H = N[T]) {
-        for (T >= z && (z = T + 1); !(O = S[z]) && ++z < b; ) ;
-        H._next = O || null;
+      var f = r[c], p = i[c], g = p.length, m = vr(t12.call(f, f && f.__data__, c, r)), b = m.length, N = a[c] = new Array(b), k = u[c] = new Array(b), v = s2[c] = new Array(g);
+      e(f, p, N, k, v, m, n);
+      for (var T = 0, S = 0, B, O; T < b; ++T) if (B = N[T]) {
+        for (T >= S && (S = T + 1); !(O = k[S]) && ++S < b; ) ;
+        B._next = O || null;
       }
     }
-    return u = new A(u, r), u._enter = a, u._exit = s2, u;
+    return u = new C(u, r), u._enter = a, u._exit = s2, u;
   }
-  function Qr(t12) {
+  function vr(t12) {
     return typeof t12 == "object" && "length" in t12 ? t12 : Array.from(t12);
   }
-  function Ze() {
-    return new A(this._exit || this._groups.map(Xt), this._parents);
+  function _r() {
+    return new C(this._exit || this._groups.map(Pn), this._parents);
   }
-  function We(t12, e, n) {
+  function wr(t12, n, e) {
     var r = this.enter(), i = this, o = this.exit();
-    return typeof t12 == "function" ? (r = t12(r), r && (r = r.selection())) : r = r.append(t12 + ""), e != null && (i = e(i), i && (i = i.selection())), n == null ? o.remove() : n(o), r && i ? r.merge(i).order() : i;
+    return typeof t12 == "function" ? (r = t12(r), r && (r = r.selection())) : r = r.append(t12 + ""), n != null && (i = n(i), i && (i = i.selection())), e == null ? o.remove() : e(o), r && i ? r.merge(i).order() : i;
   }
-  function Je(t12) {
-    for (var e = t12.selection ? t12.selection() : t12, n = this._groups, r = e._groups, i = n.length, o = r.length, u = Math.min(i, o), a = new Array(i), s2 = 0; s2 < u; ++s2) for (var c = n[s2], l = r[s2], p = c.length, m = a[s2] = new Array(p), d, b = 0; b < p; ++b) (d = c[b] || l[b]) && (m[b] = d);
-    for (; s2 < i; ++s2) a[s2] = n[s2];
-    return new A(a, this._parents);
+  function xr(t12) {
+    for (var n = t12.selection ? t12.selection() : t12, e = this._groups, r = n._groups, i = e.length, o = r.length, u = Math.min(i, o), a = new Array(i), s2 = 0; s2 < u; ++s2) for (var c = e[s2], f = r[s2], p = c.length, g = a[s2] = new Array(p), m, b = 0; b < p; ++b) (m = c[b] || f[b]) && (g[b] = m);
+    for (; s2 < i; ++s2) a[s2] = e[s2];
+    return new C(a, this._parents);
   }
-  function je() {
-    for (var t12 = this._groups, e = -1, n = t12.length; ++e < n; ) for (var r = t12[e], i = r.length - 1, o = r[i], u; --i >= 0; ) (u = r[i]) && (o && u.compareDocumentPosition(o) ^ 4 && o.parentNode.insertBefore(u, o), o = u);
+  function br() {
+    for (var t12 = this._groups, n = -1, e = t12.length; ++n < e; ) for (var r = t12[n], i = r.length - 1, o = r[i], u; --i >= 0; ) (u = r[i]) && (o && u.compareDocumentPosition(o) ^ 4 && o.parentNode.insertBefore(u, o), o = u);
     return this;
   }
-  function tn(t12) {
-    t12 || (t12 = Zr);
-    function e(p, m) {
-      return p && m ? t12(p.__data__, m.__data__) : !p - !m;
+  function Mr(t12) {
+    t12 || (t12 = Nr);
+    function n(p, g) {
+      return p && g ? t12(p.__data__, g.__data__) : !p - !g;
     }
-    for (var n = this._groups, r = n.length, i = new Array(r), o = 0; o < r; ++o) {
-      for (var u = n[o], a = u.length, s2 = i[o] = new Array(a), c, l = 0; l < a; ++l) (c = u[l]) && (s2[l] = c);
-      s2.sort(e);
+    for (var e = this._groups, r = e.length, i = new Array(r), o = 0; o < r; ++o) {
+      for (var u = e[o], a = u.length, s2 = i[o] = new Array(a), c, f = 0; f < a; ++f) (c = u[f]) && (s2[f] = c);
+      s2.sort(n);
     }
-    return new A(i, this._parents).order();
+    return new C(i, this._parents).order();
   }
-  function Zr(t12, e) {
-    return t12 < e ? -1 : t12 > e ? 1 : t12 >= e ? 0 : NaN;
+  function Nr(t12, n) {
+    return t12 < n ? -1 : t12 > n ? 1 : t12 >= n ? 0 : NaN;
   }
-  function en() {
+  function Ar() {
     var t12 = arguments[0];
     return arguments[0] = this, t12.apply(null, arguments), this;
   }
-  function nn() {
+  function Er() {
     return Array.from(this);
   }
-  function rn() {
-    for (var t12 = this._groups, e = 0, n = t12.length; e < n; ++e) for (var r = t12[e], i = 0, o = r.length; i < o; ++i) {
+  function Ir() {
+    for (var t12 = this._groups, n = 0, e = t12.length; n < e; ++n) for (var r = t12[n], i = 0, o = r.length; i < o; ++i) {
       var u = r[i];
       if (u) return u;
     }
     return null;
   }
-  function on() {
+  function kr() {
     let t12 = 0;
-    for (let e of this) ++t12;
+    for (let n of this) ++t12;
     return t12;
   }
-  function un() {
+  function Tr() {
     return !this.node();
   }
-  function an(t12) {
-    for (var e = this._groups, n = 0, r = e.length; n < r; ++n) for (var i = e[n], o = 0, u = i.length, a; o < u; ++o) (a = i[o]) && t12.call(a, a.__data__, o, i);
+  function Sr(t12) {
+    for (var n = this._groups, e = 0, r = n.length; e < r; ++e) for (var i = n[e], o = 0, u = i.length, a; o < u; ++o) (a = i[o]) && t12.call(a, a.__data__, o, i);
     return this;
   }
-  function Wr(t12) {
+  function zr(t12) {
     return function() {
       this.removeAttribute(t12);
     };
   }
-  function Jr(t12) {
+  function Cr(t12) {
     return function() {
       this.removeAttributeNS(t12.space, t12.local);
     };
   }
-  function jr(t12, e) {
+  function Or(t12, n) {
     return function() {
-      this.setAttribute(t12, e);
+      this.setAttribute(t12, n);
     };
   }
-  function ti(t12, e) {
+  function $r(t12, n) {
     return function() {
-      this.setAttributeNS(t12.space, t12.local, e);
+      this.setAttributeNS(t12.space, t12.local, n);
     };
   }
-  function ei(t12, e) {
+  function Rr(t12, n) {
     return function() {
-      var n = e.apply(this, arguments);
-      n == null ? this.removeAttribute(t12) : this.setAttribute(t12, n);
+      var e = n.apply(this, arguments);
+      e == null ? this.removeAttribute(t12) : this.setAttribute(t12, e);
     };
   }
-  function ni(t12, e) {
+  function Dr(t12, n) {
     return function() {
-      var n = e.apply(this, arguments);
-      n == null ? this.removeAttributeNS(t12.space, t12.local) : this.setAttributeNS(t12.space, t12.local, n);
+      var e = n.apply(this, arguments);
+      e == null ? this.removeAttributeNS(t12.space, t12.local) : this.setAttributeNS(t12.space, t12.local, e);
     };
   }
-  function sn(t12, e) {
-    var n = tt(t12);
+  function qr(t12, n) {
+    var e = dt(t12);
     if (arguments.length < 2) {
       var r = this.node();
-      return n.local ? r.getAttributeNS(n.space, n.local) : r.getAttribute(n);
+      return e.local ? r.getAttributeNS(e.space, e.local) : r.getAttribute(e);
     }
-    return this.each((e == null ? n.local ? Jr : Wr : typeof e == "function" ? n.local ? ni : ei : n.local ? ti : jr)(n, e));
+    return this.each((n == null ? e.local ? Cr : zr : typeof n == "function" ? e.local ? Dr : Rr : e.local ? $r : Or)(e, n));
   }
-  function Ht(t12) {
+  function Bn(t12) {
     return t12.ownerDocument && t12.ownerDocument.defaultView || t12.document && t12 || t12.defaultView;
   }
-  function ri(t12) {
+  function Pr(t12) {
     return function() {
       this.style.removeProperty(t12);
     };
   }
-  function ii(t12, e, n) {
+  function Br(t12, n, e) {
     return function() {
-      this.style.setProperty(t12, e, n);
+      this.style.setProperty(t12, n, e);
     };
   }
-  function oi(t12, e, n) {
+  function Xr(t12, n, e) {
     return function() {
-      var r = e.apply(this, arguments);
-      r == null ? this.style.removeProperty(t12) : this.style.setProperty(t12, r, n);
+      var r = n.apply(this, arguments);
+      r == null ? this.style.removeProperty(t12) : this.style.setProperty(t12, r, e);
     };
   }
-  function cn(t12, e, n) {
-    return arguments.length > 1 ? this.each((e == null ? ri : typeof e == "function" ? oi : ii)(t12, e, n ?? "")) : et(this.node(), t12);
+  function Hr(t12, n, e) {
+    return arguments.length > 1 ? this.each((n == null ? Pr : typeof n == "function" ? Xr : Br)(t12, n, e ?? "")) : nt(this.node(), t12);
   }
-  function et(t12, e) {
-    return t12.style.getPropertyValue(e) || Ht(t12).getComputedStyle(t12, null).getPropertyValue(e);
+  function nt(t12, n) {
+    return t12.style.getPropertyValue(n) || Bn(t12).getComputedStyle(t12, null).getPropertyValue(n);
   }
-  function ui(t12) {
+  function Fr(t12) {
     return function() {
       delete this[t12];
     };
   }
-  function ai(t12, e) {
+  function Lr(t12, n) {
     return function() {
-      this[t12] = e;
+      this[t12] = n;
     };
   }
-  function si(t12, e) {
+  function Vr(t12, n) {
     return function() {
-      var n = e.apply(this, arguments);
-      n == null ? delete this[t12] : this[t12] = n;
+      var e = n.apply(this, arguments);
+      e == null ? delete this[t12] : this[t12] = e;
     };
   }
-  function fn(t12, e) {
-    return arguments.length > 1 ? this.each((e == null ? ui : typeof e == "function" ? si : ai)(t12, e)) : this.node()[t12];
+  function Yr(t12, n) {
+    return arguments.length > 1 ? this.each((n == null ? Fr : typeof n == "function" ? Vr : Lr)(t12, n)) : this.node()[t12];
   }
-  function ln(t12) {
+  function Xn(t12) {
     return t12.trim().split(/^|\s+/);
   }
-  function fe(t12) {
-    return t12.classList || new hn(t12);
+  function on(t12) {
+    return t12.classList || new Hn(t12);
   }
-  function hn(t12) {
-    this._node = t12, this._names = ln(t12.getAttribute("class") || "");
+  function Hn(t12) {
+    this._node = t12, this._names = Xn(t12.getAttribute("class") || "");
   }
-  hn.prototype = { add: function(t12) {
-    var e = this._names.indexOf(t12);
-    e < 0 && (this._names.push(t12), this._node.setAttribute("class", this._names.join(" ")));
+  Hn.prototype = { add: function(t12) {
+    var n = this._names.indexOf(t12);
+    n < 0 && (this._names.push(t12), this._node.setAttribute("class", this._names.join(" ")));
   }, remove: function(t12) {
-    var e = this._names.indexOf(t12);
-    e >= 0 && (this._names.splice(e, 1), this._node.setAttribute("class", this._names.join(" ")));
+    var n = this._names.indexOf(t12);
+    n >= 0 && (this._names.splice(n, 1), this._node.setAttribute("class", this._names.join(" ")));
   }, contains: function(t12) {
     return this._names.indexOf(t12) >= 0;
   } };
-  function pn(t12, e) {
-    for (var n = fe(t12), r = -1, i = e.length; ++r < i; ) n.add(e[r]);
+  function Fn(t12, n) {
+    for (var e = on(t12), r = -1, i = n.length; ++r < i; ) e.add(n[r]);
   }
-  function mn(t12, e) {
-    for (var n = fe(t12), r = -1, i = e.length; ++r < i; ) n.remove(e[r]);
+  function Ln(t12, n) {
+    for (var e = on(t12), r = -1, i = n.length; ++r < i; ) e.remove(n[r]);
   }
-  function ci(t12) {
+  function Gr(t12) {
     return function() {
-      pn(this, t12);
+      Fn(this, t12);
     };
   }
-  function fi(t12) {
+  function Ur(t12) {
     return function() {
-      mn(this, t12);
+      Ln(this, t12);
     };
   }
-  function li(t12, e) {
+  function Kr(t12, n) {
     return function() {
-      (e.apply(this, arguments) ? pn : mn)(this, t12);
+      (n.apply(this, arguments) ? Fn : Ln)(this, t12);
     };
   }
-  function dn(t12, e) {
-    var n = ln(t12 + "");
+  function Qr(t12, n) {
+    var e = Xn(t12 + "");
     if (arguments.length < 2) {
-      for (var r = fe(this.node()), i = -1, o = n.length; ++i < o; ) if (!r.contains(n[i])) return false;
+      for (var r = on(this.node()), i = -1, o = e.length; ++i < o; ) if (!r.contains(e[i])) return false;
       return true;
     }
-    return this.each((typeof e == "function" ? li : e ? ci : fi)(n, e));
+    return this.each((typeof n == "function" ? Kr : n ? Gr : Ur)(e, n));
   }
-  function hi() {
+  function Zr() {
     this.textContent = "";
   }
-  function pi(t12) {
+  function Wr(t12) {
     return function() {
       this.textContent = t12;
     };
   }
-  function mi(t12) {
+  function Jr(t12) {
     return function() {
-      var e = t12.apply(this, arguments);
-      this.textContent = e ?? "";
+      var n = t12.apply(this, arguments);
+      this.textContent = n ?? "";
     };
   }
-  function gn(t12) {
-    return arguments.length ? this.each(t12 == null ? hi : (typeof t12 == "function" ? mi : pi)(t12)) : this.node().textContent;
+  function jr(t12) {
+    return arguments.length ? this.each(t12 == null ? Zr : (typeof t12 == "function" ? Jr : Wr)(t12)) : this.node().textContent;
   }
-  function di() {
+  function ti() {
     this.innerHTML = "";
   }
-  function gi(t12) {
+  function ni(t12) {
     return function() {
       this.innerHTML = t12;
     };
   }
-  function yi(t12) {
+  function ei(t12) {
     return function() {
-      var e = t12.apply(this, arguments);
-      this.innerHTML = e ?? "";
+      var n = t12.apply(this, arguments);
+      this.innerHTML = n ?? "";
     };
   }
-  function yn(t12) {
-    return arguments.length ? this.each(t12 == null ? di : (typeof t12 == "function" ? yi : gi)(t12)) : this.node().innerHTML;
+  function ri(t12) {
+    return arguments.length ? this.each(t12 == null ? ti : (typeof t12 == "function" ? ei : ni)(t12)) : this.node().innerHTML;
   }
-  function xi() {
+  function ii() {
     this.nextSibling && this.parentNode.appendChild(this);
   }
-  function xn() {
-    return this.each(xi);
+  function oi() {
+    return this.each(ii);
   }
-  function vi() {
+  function ui() {
     this.previousSibling && this.parentNode.insertBefore(this, this.parentNode.firstChild);
   }
-  function vn() {
-    return this.each(vi);
+  function ai() {
+    return this.each(ui);
   }
-  function _n(t12) {
-    var e = typeof t12 == "function" ? t12 : Pt(t12);
+  function si(t12) {
+    var n = typeof t12 == "function" ? t12 : Dn(t12);
     return this.select(function() {
-      return this.appendChild(e.apply(this, arguments));
+      return this.appendChild(n.apply(this, arguments));
     });
   }
-  function _i() {
+  function ci() {
     return null;
   }
-  function wn(t12, e) {
-    var n = typeof t12 == "function" ? t12 : Pt(t12), r = e == null ? _i : typeof e == "function" ? e : rt(e);
+  function li(t12, n) {
+    var e = typeof t12 == "function" ? t12 : Dn(t12), r = n == null ? ci : typeof n == "function" ? n : Ct(n);
     return this.select(function() {
-      return this.insertBefore(n.apply(this, arguments), r.apply(this, arguments) || null);
+      return this.insertBefore(e.apply(this, arguments), r.apply(this, arguments) || null);
     });
   }
-  function wi() {
+  function fi() {
     var t12 = this.parentNode;
     t12 && t12.removeChild(this);
   }
-  function bn() {
-    return this.each(wi);
+  function hi() {
+    return this.each(fi);
   }
-  function bi() {
-    var t12 = this.cloneNode(false), e = this.parentNode;
-    return e ? e.insertBefore(t12, this.nextSibling) : t12;
+  function pi() {
+    var t12 = this.cloneNode(false), n = this.parentNode;
+    return n ? n.insertBefore(t12, this.nextSibling) : t12;
   }
-  function Mi() {
-    var t12 = this.cloneNode(true), e = this.parentNode;
-    return e ? e.insertBefore(t12, this.nextSibling) : t12;
+  function gi() {
+    var t12 = this.cloneNode(true), n = this.parentNode;
+    return n ? n.insertBefore(t12, this.nextSibling) : t12;
   }
-  function Mn(t12) {
-    return this.select(t12 ? Mi : bi);
+  function mi(t12) {
+    return this.select(t12 ? gi : pi);
   }
-  function Nn(t12) {
+  function di(t12) {
     return arguments.length ? this.property("__data__", t12) : this.node().__data__;
   }
-  function Ni(t12) {
-    return function(e) {
-      t12.call(this, e, this.__data__);
+  function yi(t12) {
+    return function(n) {
+      t12.call(this, n, this.__data__);
     };
   }
-  function Ai(t12) {
-    return t12.trim().split(/^|\s+/).map(function(e) {
-      var n = "", r = e.indexOf(".");
-      return r >= 0 && (n = e.slice(r + 1), e = e.slice(0, r)), { type: e, name: n };
+  function vi(t12) {
+    return t12.trim().split(/^|\s+/).map(function(n) {
+      var e = "", r = n.indexOf(".");
+      return r >= 0 && (e = n.slice(r + 1), n = n.slice(0, r)), { type: n, name: e };
     });
   }
-  function Ei(t12) {
+  function _i(t12) {
     return function() {
-      var e = this.__on;
-      if (e) {
-        for (var n = 0, r = -1, i = e.length, o; n < i; ++n) o = e[n], (!t12.type || o.type === t12.type) && o.name === t12.name ? this.removeEventListener(o.type, o.listener, o.options) : e[++r] = o;
-        ++r ? e.length = r : delete this.__on;
+      var n = this.__on;
+      if (n) {
+        for (var e = 0, r = -1, i = n.length, o; e < i; ++e) o = n[e], (!t12.type || o.type === t12.type) && o.name === t12.name ? this.removeEventListener(o.type, o.listener, o.options) : n[++r] = o;
+        ++r ? n.length = r : delete this.__on;
       }
     };
   }
-  function Ii(t12, e, n) {
+  function wi(t12, n, e) {
     return function() {
-      var r = this.__on, i, o = Ni(e);
+      var r = this.__on, i, o = yi(n);
       if (r) {
         for (var u = 0, a = r.length; u < a; ++u) if ((i = r[u]).type === t12.type && i.name === t12.name) {
-          this.removeEventListener(i.type, i.listener, i.options), this.addEventListener(i.type, i.listener = o, i.options = n), i.value = e;
+          this.removeEventListener(i.type, i.listener, i.options), this.addEventListener(i.type, i.listener = o, i.options = e), i.value = n;
           return;
         }
       }
-      this.addEventListener(t12.type, o, n), i = { type: t12.type, name: t12.name, value: e, listener: o, options: n }, r ? r.push(i) : this.__on = [i];
+      this.addEventListener(t12.type, o, e), i = { type: t12.type, name: t12.name, value: n, listener: o, options: e }, r ? r.push(i) : this.__on = [i];
     };
   }
-  function An(t12, e, n) {
-    var r = Ai(t12 + ""), i, o = r.length, u;
+  function xi(t12, n, e) {
+    var r = vi(t12 + ""), i, o = r.length, u;
     if (arguments.length < 2) {
       var a = this.node().__on;
       if (a) {
-        for (var s2 = 0, c = a.length, l; s2 < c; ++s2) for (i = 0, l = a[s2]; i < o; ++i) if ((u = r[i]).type === l.type && u.name === l.name) return l.value;
+        for (var s2 = 0, c = a.length, f; s2 < c; ++s2) for (i = 0, f = a[s2]; i < o; ++i) if ((u = r[i]).type === f.type && u.name === f.name) return f.value;
       }
       return;
     }
-    for (a = e ? Ii : Ei, i = 0; i < o; ++i) this.each(a(r[i], e, n));
+    for (a = n ? wi : _i, i = 0; i < o; ++i) this.each(a(r[i], n, e));
     return this;
   }
-  function En(t12, e, n) {
-    var r = Ht(t12), i = r.CustomEvent;
-    typeof i == "function" ? i = new i(e, n) : (i = r.document.createEvent("Event"), n ? (i.initEvent(e, n.bubbles, n.cancelable), i.detail = n.detail) : i.initEvent(e, false, false)), t12.dispatchEvent(i);
+  function Vn(t12, n, e) {
+    var r = Bn(t12), i = r.CustomEvent;
+    typeof i == "function" ? i = new i(n, e) : (i = r.document.createEvent("Event"), e ? (i.initEvent(n, e.bubbles, e.cancelable), i.detail = e.detail) : i.initEvent(n, false, false)), t12.dispatchEvent(i);
   }
-  function ki(t12, e) {
+  function bi(t12, n) {
     return function() {
-      return En(this, t12, e);
+      return Vn(this, t12, n);
     };
   }
-  function Si(t12, e) {
+  function Mi(t12, n) {
     return function() {
-      return En(this, t12, e.apply(this, arguments));
+      return Vn(this, t12, n.apply(this, arguments));
     };
   }
-  function In(t12, e) {
-    return this.each((typeof e == "function" ? Si : ki)(t12, e));
+  function Ni(t12, n) {
+    return this.each((typeof n == "function" ? Mi : bi)(t12, n));
   }
-  function* kn() {
-    for (var t12 = this._groups, e = 0, n = t12.length; e < n; ++e) for (var r = t12[e], i = 0, o = r.length, u; i < o; ++i) (u = r[i]) && (yield u);
+  function* Ai() {
+    for (var t12 = this._groups, n = 0, e = t12.length; n < e; ++n) for (var r = t12[n], i = 0, o = r.length, u; i < o; ++i) (u = r[i]) && (yield u);
   }
-  var le = [null];
-  function A(t12, e) {
-    this._groups = t12, this._parents = e;
+  var Yn = [null];
+  function C(t12, n) {
+    this._groups = t12, this._parents = n;
   }
-  function Sn() {
-    return new A([[document.documentElement]], le);
+  function et() {
+    return new C([[document.documentElement]], Yn);
   }
-  function Ti() {
+  function Ei() {
     return this;
   }
-  A.prototype = Sn.prototype = { constructor: A, select: Fe, selectAll: Le, selectChild: Ve, selectChildren: Ye, filter: Ge, data: Qe, enter: Ue, exit: Ze, join: We, merge: Je, selection: Ti, order: je, sort: tn, call: en, nodes: nn, node: rn, size: on, empty: un, each: an, attr: sn, style: cn, property: fn, classed: dn, text: gn, html: yn, raise: xn, lower: vn, append: _n, insert: wn, remove: bn, clone: Mn, datum: Nn, on: An, dispatch: In, [Symbol.iterator]: kn };
-  var it = Sn;
-  function q(t12) {
-    return typeof t12 == "string" ? new A([[document.querySelector(t12)]], [document.documentElement]) : new A([[t12]], le);
+  C.prototype = et.prototype = { constructor: C, select: Je, selectAll: er, selectChild: ur, selectChildren: lr, filter: fr, data: yr, enter: hr, exit: _r, join: wr, merge: xr, selection: Ei, order: br, sort: Mr, call: Ar, nodes: Er, node: Ir, size: kr, empty: Tr, each: Sr, attr: qr, style: Hr, property: Yr, classed: Qr, text: jr, html: ri, raise: oi, lower: ai, append: si, insert: li, remove: hi, clone: mi, datum: di, on: xi, dispatch: Ni, [Symbol.iterator]: Ai };
+  function H(t12) {
+    return typeof t12 == "string" ? new C([[document.querySelector(t12)]], [document.documentElement]) : new C([[t12]], Yn);
   }
-  function Tn(t12) {
-    let e;
-    for (; e = t12.sourceEvent; ) t12 = e;
+  var Ii = 0;
+  function ki() {
+    return new nn();
+  }
+  function nn() {
+    this._ = "@" + (++Ii).toString(36);
+  }
+  nn.prototype = ki.prototype = { constructor: nn, get: function(t12) {
+    for (var n = this._; !(n in t12); ) if (!(t12 = t12.parentNode)) return;
+    return t12[n];
+  }, set: function(t12, n) {
+    return t12[this._] = n;
+  }, remove: function(t12) {
+    return this._ in t12 && delete t12[this._];
+  }, toString: function() {
+    return this._;
+  } };
+  function Ti(t12) {
+    let n;
+    for (; n = t12.sourceEvent; ) t12 = n;
     return t12;
   }
-  function L(t12, e) {
-    if (t12 = Tn(t12), e === void 0 && (e = t12.currentTarget), e) {
-      var n = e.ownerSVGElement || e;
-      if (n.createSVGPoint) {
-        var r = n.createSVGPoint();
-        return r.x = t12.clientX, r.y = t12.clientY, r = r.matrixTransform(e.getScreenCTM().inverse()), [r.x, r.y];
+  function U(t12, n) {
+    if (t12 = Ti(t12), n === void 0 && (n = t12.currentTarget), n) {
+      var e = n.ownerSVGElement || n;
+      if (e.createSVGPoint) {
+        var r = e.createSVGPoint();
+        return r.x = t12.clientX, r.y = t12.clientY, r = r.matrixTransform(n.getScreenCTM().inverse()), [r.x, r.y];
       }
-      if (e.getBoundingClientRect) {
-        var i = e.getBoundingClientRect();
-        return [t12.clientX - i.left - e.clientLeft, t12.clientY - i.top - e.clientTop];
+      if (n.getBoundingClientRect) {
+        var i = n.getBoundingClientRect();
+        return [t12.clientX - i.left - n.clientLeft, t12.clientY - i.top - n.clientTop];
       }
     }
     return [t12.pageX, t12.pageY];
   }
-  var he = { capture: true, passive: false };
-  function pe(t12) {
+  var un = { capture: true, passive: false };
+  function an(t12) {
     t12.preventDefault(), t12.stopImmediatePropagation();
   }
-  function zn(t12) {
-    var e = t12.document.documentElement, n = q(t12).on("dragstart.drag", pe, he);
-    "onselectstart" in e ? n.on("selectstart.drag", pe, he) : (e.__noselect = e.style.MozUserSelect, e.style.MozUserSelect = "none");
+  function Gn(t12) {
+    var n = t12.document.documentElement, e = H(t12).on("dragstart.drag", an, un);
+    "onselectstart" in n ? e.on("selectstart.drag", an, un) : (n.__noselect = n.style.MozUserSelect, n.style.MozUserSelect = "none");
   }
-  function Cn(t12, e) {
-    var n = t12.document.documentElement, r = q(t12).on("dragstart.drag", null);
-    e && (r.on("click.drag", pe, he), setTimeout(function() {
+  function Un(t12, n) {
+    var e = t12.document.documentElement, r = H(t12).on("dragstart.drag", null);
+    n && (r.on("click.drag", an, un), setTimeout(function() {
       r.on("click.drag", null);
-    }, 0)), "onselectstart" in n ? r.on("selectstart.drag", null) : (n.style.MozUserSelect = n.__noselect, delete n.__noselect);
+    }, 0)), "onselectstart" in e ? r.on("selectstart.drag", null) : (e.style.MozUserSelect = e.__noselect, delete e.__noselect);
   }
-  function zi(t12, { sourceEvent: e, subject: n, target: r, identifier: i, active: o, x: u, y: a, dx: s2, dy: c, dispatch: l }) {
-    Object.defineProperties(this, { type: { value: t12, enumerable: true, configurable: true }, sourceEvent: { value: e, enumerable: true, configurable: true }, subject: { value: n, enumerable: true, configurable: true }, target: { value: r, enumerable: true, configurable: true }, identifier: { value: i, enumerable: true, configurable: true }, active: { value: o, enumerable: true, configurable: true }, x: { value: u, enumerable: true, configurable: true }, y: { value: a, enumerable: true, configurable: true }, dx: { value: s2, enumerable: true, configurable: true }, dy: { value: c, enumerable: true, configurable: true }, _: { value: l } });
+  function Si(t12, { sourceEvent: n, subject: e, target: r, identifier: i, active: o, x: u, y: a, dx: s2, dy: c, dispatch: f }) {
+    Object.defineProperties(this, { type: { value: t12, enumerable: true, configurable: true }, sourceEvent: { value: n, enumerable: true, configurable: true }, subject: { value: e, enumerable: true, configurable: true }, target: { value: r, enumerable: true, configurable: true }, identifier: { value: i, enumerable: true, configurable: true }, active: { value: o, enumerable: true, configurable: true }, x: { value: u, enumerable: true, configurable: true }, y: { value: a, enumerable: true, configurable: true }, dx: { value: s2, enumerable: true, configurable: true }, dy: { value: c, enumerable: true, configurable: true }, _: { value: f } });
   }
-  zi.prototype.on = function() {
+  Si.prototype.on = function() {
     var t12 = this._.on.apply(this._, arguments);
     return t12 === this._ ? this : t12;
   };
-  function mt(t12, e, n) {
-    t12.prototype = e.prototype = n, n.constructor = t12;
+  function ht(t12, n, e) {
+    t12.prototype = n.prototype = e, e.constructor = t12;
   }
-  function At(t12, e) {
-    var n = Object.create(t12.prototype);
-    for (var r in e) n[r] = e[r];
-    return n;
+  function _t(t12, n) {
+    var e = Object.create(t12.prototype);
+    for (var r in n) e[r] = n[r];
+    return e;
   }
-  function nt() {
+  function tt() {
   }
-  var st = 0.7;
-  var pt = 1 / st;
-  var lt = "\\s*([+-]?\\d+)\\s*";
-  var Mt = "\\s*([+-]?(?:\\d*\\.)?\\d+(?:[eE][+-]?\\d+)?)\\s*";
-  var V = "\\s*([+-]?(?:\\d*\\.)?\\d+(?:[eE][+-]?\\d+)?)%\\s*";
-  var Ci = /^#([0-9a-f]{3,8})$/;
-  var Oi = new RegExp(`^rgb\\(${lt},${lt},${lt}\\)$`);
-  var $i = new RegExp(`^rgb\\(${V},${V},${V}\\)$`);
-  var Ri = new RegExp(`^rgba\\(${lt},${lt},${lt},${Mt}\\)$`);
-  var Di = new RegExp(`^rgba\\(${V},${V},${V},${Mt}\\)$`);
-  var qi = new RegExp(`^hsl\\(${Mt},${V},${V}\\)$`);
-  var Pi = new RegExp(`^hsla\\(${Mt},${V},${V},${Mt}\\)$`);
-  var On = { aliceblue: 15792383, antiquewhite: 16444375, aqua: 65535, aquamarine: 8388564, azure: 15794175, beige: 16119260, bisque: 16770244, black: 0, blanchedalmond: 16772045, blue: 255, blueviolet: 9055202, brown: 10824234, burlywood: 14596231, cadetblue: 6266528, chartreuse: 8388352, chocolate: 13789470, coral: 16744272, cornflowerblue: 6591981, cornsilk: 16775388, crimson: 14423100, cyan: 65535, darkblue: 139, darkcyan: 35723, darkgoldenrod: 12092939, darkgray: 11119017, darkgreen: 25600, darkgrey: 11119017, darkkhaki: 12433259, darkmagenta: 9109643, darkolivegreen: 5597999, darkorange: 16747520, darkorchid: 10040012, darkred: 9109504, darksalmon: 15308410, darkseagreen: 9419919, darkslateblue: 4734347, darkslategray: 3100495, darkslategrey: 3100495, darkturquoise: 52945, darkviolet: 9699539, deeppink: 16716947, deepskyblue: 49151, dimgray: 6908265, dimgrey: 6908265, dodgerblue: 2003199, firebrick: 11674146, floralwhite: 16775920, forestgreen: 2263842, fuchsia: 16711935, gainsboro: 14474460, ghostwhite: 16316671, gold: 16766720, goldenrod: 14329120, gray: 8421504, green: 32768, greenyellow: 11403055, grey: 8421504, honeydew: 15794160, hotpink: 16738740, indianred: 13458524, indigo: 4915330, ivory: 16777200, khaki: 15787660, lavender: 15132410, lavenderblush: 16773365, lawngreen: 8190976, lemonchiffon: 16775885, lightblue: 11393254, lightcoral: 15761536, lightcyan: 14745599, lightgoldenrodyellow: 16448210, lightgray: 13882323, lightgreen: 9498256, lightgrey: 13882323, lightpink: 16758465, lightsalmon: 16752762, lightseagreen: 2142890, lightskyblue: 8900346, lightslategray: 7833753, lightslategrey: 7833753, lightsteelblue: 11584734, lightyellow: 16777184, lime: 65280, limegreen: 3329330, linen: 16445670, magenta: 16711935, maroon: 8388608, mediumaquamarine: 6737322, mediumblue: 205, mediumorchid: 12211667, mediumpurple: 9662683, mediumseagreen: 3978097, mediumslateblue: 8087790, mediumspringgreen: 64154, mediumturquoise: 4772300, mediumvioletred: 13047173, midnightblue: 1644912, mintcream: 16121850, mistyrose: 16770273, moccasin: 16770229, navajowhite: 16768685, navy: 128, oldlace: 16643558, olive: 8421376, olivedrab: 7048739, orange: 16753920, orangered: 16729344, orchid: 14315734, palegoldenrod: 15657130, palegreen: 10025880, paleturquoise: 11529966, palevioletred: 14381203, papayawhip: 16773077, peachpuff: 16767673, peru: 13468991, pink: 16761035, plum: 14524637, powderblue: 11591910, purple: 8388736, rebeccapurple: 6697881, red: 16711680, rosybrown: 12357519, royalblue: 4286945, saddlebrown: 9127187, salmon: 16416882, sandybrown: 16032864, seagreen: 3050327, seashell: 16774638, sienna: 10506797, silver: 12632256, skyblue: 8900331, slateblue: 6970061, slategray: 7372944, slategrey: 7372944, snow: 16775930, springgreen: 65407, steelblue: 4620980, tan: 13808780, teal: 32896, thistle: 14204888, tomato: 16737095, turquoise: 4251856, violet: 15631086, wheat: 16113331, white: 16777215, whitesmoke: 16119285, yellow: 16776960, yellowgreen: 10145074 };
-  mt(nt, ct, { copy(t12) {
+  var ut = 0.7;
+  var ft = 1 / ut;
+  var ct = "\\s*([+-]?\\d+)\\s*";
+  var yt = "\\s*([+-]?(?:\\d*\\.)?\\d+(?:[eE][+-]?\\d+)?)\\s*";
+  var F = "\\s*([+-]?(?:\\d*\\.)?\\d+(?:[eE][+-]?\\d+)?)%\\s*";
+  var zi = /^#([0-9a-f]{3,8})$/;
+  var Ci = new RegExp(`^rgb\\(${ct},${ct},${ct}\\)$`);
+  var Oi = new RegExp(`^rgb\\(${F},${F},${F}\\)$`);
+  var $i = new RegExp(`^rgba\\(${ct},${ct},${ct},${yt}\\)$`);
+  var Ri = new RegExp(`^rgba\\(${F},${F},${F},${yt}\\)$`);
+  var Di = new RegExp(`^hsl\\(${yt},${F},${F}\\)$`);
+  var qi = new RegExp(`^hsla\\(${yt},${F},${F},${yt}\\)$`);
+  var Kn = { aliceblue: 15792383, antiquewhite: 16444375, aqua: 65535, aquamarine: 8388564, azure: 15794175, beige: 16119260, bisque: 16770244, black: 0, blanchedalmond: 16772045, blue: 255, blueviolet: 9055202, brown: 10824234, burlywood: 14596231, cadetblue: 6266528, chartreuse: 8388352, chocolate: 13789470, coral: 16744272, cornflowerblue: 6591981, cornsilk: 16775388, crimson: 14423100, cyan: 65535, darkblue: 139, darkcyan: 35723, darkgoldenrod: 12092939, darkgray: 11119017, darkgreen: 25600, darkgrey: 11119017, darkkhaki: 12433259, darkmagenta: 9109643, darkolivegreen: 5597999, darkorange: 16747520, darkorchid: 10040012, darkred: 9109504, darksalmon: 15308410, darkseagreen: 9419919, darkslateblue: 4734347, darkslategray: 3100495, darkslategrey: 3100495, darkturquoise: 52945, darkviolet: 9699539, deeppink: 16716947, deepskyblue: 49151, dimgray: 6908265, dimgrey: 6908265, dodgerblue: 2003199, firebrick: 11674146, floralwhite: 16775920, forestgreen: 2263842, fuchsia: 16711935, gainsboro: 14474460, ghostwhite: 16316671, gold: 16766720, goldenrod: 14329120, gray: 8421504, green: 32768, greenyellow: 11403055, grey: 8421504, honeydew: 15794160, hotpink: 16738740, indianred: 13458524, indigo: 4915330, ivory: 16777200, khaki: 15787660, lavender: 15132410, lavenderblush: 16773365, lawngreen: 8190976, lemonchiffon: 16775885, lightblue: 11393254, lightcoral: 15761536, lightcyan: 14745599, lightgoldenrodyellow: 16448210, lightgray: 13882323, lightgreen: 9498256, lightgrey: 13882323, lightpink: 16758465, lightsalmon: 16752762, lightseagreen: 2142890, lightskyblue: 8900346, lightslategray: 7833753, lightslategrey: 7833753, lightsteelblue: 11584734, lightyellow: 16777184, lime: 65280, limegreen: 3329330, linen: 16445670, magenta: 16711935, maroon: 8388608, mediumaquamarine: 6737322, mediumblue: 205, mediumorchid: 12211667, mediumpurple: 9662683, mediumseagreen: 3978097, mediumslateblue: 8087790, mediumspringgreen: 64154, mediumturquoise: 4772300, mediumvioletred: 13047173, midnightblue: 1644912, mintcream: 16121850, mistyrose: 16770273, moccasin: 16770229, navajowhite: 16768685, navy: 128, oldlace: 16643558, olive: 8421376, olivedrab: 7048739, orange: 16753920, orangered: 16729344, orchid: 14315734, palegoldenrod: 15657130, palegreen: 10025880, paleturquoise: 11529966, palevioletred: 14381203, papayawhip: 16773077, peachpuff: 16767673, peru: 13468991, pink: 16761035, plum: 14524637, powderblue: 11591910, purple: 8388736, rebeccapurple: 6697881, red: 16711680, rosybrown: 12357519, royalblue: 4286945, saddlebrown: 9127187, salmon: 16416882, sandybrown: 16032864, seagreen: 3050327, seashell: 16774638, sienna: 10506797, silver: 12632256, skyblue: 8900331, slateblue: 6970061, slategray: 7372944, slategrey: 7372944, snow: 16775930, springgreen: 65407, steelblue: 4620980, tan: 13808780, teal: 32896, thistle: 14204888, tomato: 16737095, turquoise: 4251856, violet: 15631086, wheat: 16113331, white: 16777215, whitesmoke: 16119285, yellow: 16776960, yellowgreen: 10145074 };
+  ht(tt, at2, { copy(t12) {
     return Object.assign(new this.constructor(), this, t12);
   }, displayable() {
     return this.rgb().displayable();
-  }, hex: $n, formatHex: $n, formatHex8: Bi, formatHsl: Xi, formatRgb: Rn, toString: Rn });
-  function $n() {
+  }, hex: Qn, formatHex: Qn, formatHex8: Pi, formatHsl: Bi, formatRgb: Zn, toString: Zn });
+  function Qn() {
     return this.rgb().formatHex();
   }
-  function Bi() {
+  function Pi() {
     return this.rgb().formatHex8();
   }
-  function Xi() {
-    return Vn(this).formatHsl();
+  function Bi() {
+    return oe(this).formatHsl();
   }
-  function Rn() {
+  function Zn() {
     return this.rgb().formatRgb();
   }
-  function ct(t12) {
-    var e, n;
-    return t12 = (t12 + "").trim().toLowerCase(), (e = Ci.exec(t12)) ? (n = e[1].length, e = parseInt(e[1], 16), n === 6 ? Dn(e) : n === 3 ? new I(e >> 8 & 15 | e >> 4 & 240, e >> 4 & 15 | e & 240, (e & 15) << 4 | e & 15, 1) : n === 8 ? Ft(e >> 24 & 255, e >> 16 & 255, e >> 8 & 255, (e & 255) / 255) : n === 4 ? Ft(e >> 12 & 15 | e >> 8 & 240, e >> 8 & 15 | e >> 4 & 240, e >> 4 & 15 | e & 240, ((e & 15) << 4 | e & 15) / 255) : null) : (e = Oi.exec(t12)) ? new I(e[1], e[2], e[3], 1) : (e = $i.exec(t12)) ? new I(e[1] * 255 / 100, e[2] * 255 / 100, e[3] * 255 / 100, 1) : (e = Ri.exec(t12)) ? Ft(e[1], e[2], e[3], e[4]) : (e = Di.exec(t12)) ? Ft(e[1] * 255 / 100, e[2] * 255 / 100, e[3] * 255 / 100, e[4]) : (e = qi.exec(t12)) ? Bn(e[1], e[2] / 100, e[3] / 100, 1) : (e = Pi.exec(t12)) ? Bn(e[1], e[2] / 100, e[3] / 100, e[4]) : On.hasOwnProperty(t12) ? Dn(On[t12]) : t12 === "transparent" ? new I(NaN, NaN, NaN, 0) : null;
+  function at2(t12) {
+    var n, e;
+    return t12 = (t12 + "").trim().toLowerCase(), (n = zi.exec(t12)) ? (e = n[1].length, n = parseInt(n[1], 16), e === 6 ? Wn(n) : e === 3 ? new E(n >> 8 & 15 | n >> 4 & 240, n >> 4 & 15 | n & 240, (n & 15) << 4 | n & 15, 1) : e === 8 ? Ot(n >> 24 & 255, n >> 16 & 255, n >> 8 & 255, (n & 255) / 255) : e === 4 ? Ot(n >> 12 & 15 | n >> 8 & 240, n >> 8 & 15 | n >> 4 & 240, n >> 4 & 15 | n & 240, ((n & 15) << 4 | n & 15) / 255) : null) : (n = Ci.exec(t12)) ? new E(n[1], n[2], n[3], 1) : (n = Oi.exec(t12)) ? new E(n[1] * 255 / 100, n[2] * 255 / 100, n[3] * 255 / 100, 1) : (n = $i.exec(t12)) ? Ot(n[1], n[2], n[3], n[4]) : (n = Ri.exec(t12)) ? Ot(n[1] * 255 / 100, n[2] * 255 / 100, n[3] * 255 / 100, n[4]) : (n = Di.exec(t12)) ? te(n[1], n[2] / 100, n[3] / 100, 1) : (n = qi.exec(t12)) ? te(n[1], n[2] / 100, n[3] / 100, n[4]) : Kn.hasOwnProperty(t12) ? Wn(Kn[t12]) : t12 === "transparent" ? new E(NaN, NaN, NaN, 0) : null;
   }
-  function Dn(t12) {
-    return new I(t12 >> 16 & 255, t12 >> 8 & 255, t12 & 255, 1);
+  function Wn(t12) {
+    return new E(t12 >> 16 & 255, t12 >> 8 & 255, t12 & 255, 1);
   }
-  function Ft(t12, e, n, r) {
-    return r <= 0 && (t12 = e = n = NaN), new I(t12, e, n, r);
+  function Ot(t12, n, e, r) {
+    return r <= 0 && (t12 = n = e = NaN), new E(t12, n, e, r);
   }
-  function ve(t12) {
-    return t12 instanceof nt || (t12 = ct(t12)), t12 ? (t12 = t12.rgb(), new I(t12.r, t12.g, t12.b, t12.opacity)) : new I();
+  function pn(t12) {
+    return t12 instanceof tt || (t12 = at2(t12)), t12 ? (t12 = t12.rgb(), new E(t12.r, t12.g, t12.b, t12.opacity)) : new E();
   }
-  function Et(t12, e, n, r) {
-    return arguments.length === 1 ? ve(t12) : new I(t12, e, n, r ?? 1);
+  function wt(t12, n, e, r) {
+    return arguments.length === 1 ? pn(t12) : new E(t12, n, e, r ?? 1);
   }
-  function I(t12, e, n, r) {
-    this.r = +t12, this.g = +e, this.b = +n, this.opacity = +r;
+  function E(t12, n, e, r) {
+    this.r = +t12, this.g = +n, this.b = +e, this.opacity = +r;
   }
-  mt(I, Et, At(nt, { brighter(t12) {
-    return t12 = t12 == null ? pt : Math.pow(pt, t12), new I(this.r * t12, this.g * t12, this.b * t12, this.opacity);
+  ht(E, wt, _t(tt, { brighter(t12) {
+    return t12 = t12 == null ? ft : Math.pow(ft, t12), new E(this.r * t12, this.g * t12, this.b * t12, this.opacity);
   }, darker(t12) {
-    return t12 = t12 == null ? st : Math.pow(st, t12), new I(this.r * t12, this.g * t12, this.b * t12, this.opacity);
+    return t12 = t12 == null ? ut : Math.pow(ut, t12), new E(this.r * t12, this.g * t12, this.b * t12, this.opacity);
   }, rgb() {
     return this;
   }, clamp() {
-    return new I(ut(this.r), ut(this.g), ut(this.b), Vt(this.opacity));
+    return new E(it(this.r), it(this.g), it(this.b), Rt(this.opacity));
   }, displayable() {
     return -0.5 <= this.r && this.r < 255.5 && -0.5 <= this.g && this.g < 255.5 && -0.5 <= this.b && this.b < 255.5 && 0 <= this.opacity && this.opacity <= 1;
-  }, hex: qn, formatHex: qn, formatHex8: Hi, formatRgb: Pn, toString: Pn }));
-  function qn() {
-    return `#${ot(this.r)}${ot(this.g)}${ot(this.b)}`;
+  }, hex: Jn, formatHex: Jn, formatHex8: Xi, formatRgb: jn, toString: jn }));
+  function Jn() {
+    return `#${rt(this.r)}${rt(this.g)}${rt(this.b)}`;
   }
-  function Hi() {
-    return `#${ot(this.r)}${ot(this.g)}${ot(this.b)}${ot((isNaN(this.opacity) ? 1 : this.opacity) * 255)}`;
+  function Xi() {
+    return `#${rt(this.r)}${rt(this.g)}${rt(this.b)}${rt((isNaN(this.opacity) ? 1 : this.opacity) * 255)}`;
   }
-  function Pn() {
-    let t12 = Vt(this.opacity);
-    return `${t12 === 1 ? "rgb(" : "rgba("}${ut(this.r)}, ${ut(this.g)}, ${ut(this.b)}${t12 === 1 ? ")" : `, ${t12})`}`;
+  function jn() {
+    let t12 = Rt(this.opacity);
+    return `${t12 === 1 ? "rgb(" : "rgba("}${it(this.r)}, ${it(this.g)}, ${it(this.b)}${t12 === 1 ? ")" : `, ${t12})`}`;
   }
-  function Vt(t12) {
+  function Rt(t12) {
     return isNaN(t12) ? 1 : Math.max(0, Math.min(1, t12));
   }
-  function ut(t12) {
+  function it(t12) {
     return Math.max(0, Math.min(255, Math.round(t12) || 0));
   }
-  function ot(t12) {
-    return t12 = ut(t12), (t12 < 16 ? "0" : "") + t12.toString(16);
+  function rt(t12) {
+    return t12 = it(t12), (t12 < 16 ? "0" : "") + t12.toString(16);
   }
-  function Bn(t12, e, n, r) {
-    return r <= 0 ? t12 = e = n = NaN : n <= 0 || n >= 1 ? t12 = e = NaN : e <= 0 && (t12 = NaN), new P(t12, e, n, r);
+  function te(t12, n, e, r) {
+    return r <= 0 ? t12 = n = e = NaN : e <= 0 || e >= 1 ? t12 = n = NaN : n <= 0 && (t12 = NaN), new q(t12, n, e, r);
   }
-  function Vn(t12) {
-    if (t12 instanceof P) return new P(t12.h, t12.s, t12.l, t12.opacity);
-    if (t12 instanceof nt || (t12 = ct(t12)), !t12) return new P();
-    if (t12 instanceof P) return t12;
+  function oe(t12) {
+    if (t12 instanceof q) return new q(t12.h, t12.s, t12.l, t12.opacity);
+    if (t12 instanceof tt || (t12 = at2(t12)), !t12) return new q();
+    if (t12 instanceof q) return t12;
     t12 = t12.rgb();
-    var e = t12.r / 255, n = t12.g / 255, r = t12.b / 255, i = Math.min(e, n, r), o = Math.max(e, n, r), u = NaN, a = o - i, s2 = (o + i) / 2;
-    return a ? (e === o ? u = (n - r) / a + (n < r) * 6 : n === o ? u = (r - e) / a + 2 : u = (e - n) / a + 4, a /= s2 < 0.5 ? o + i : 2 - o - i, u *= 60) : a = s2 > 0 && s2 < 1 ? 0 : u, new P(u, a, s2, t12.opacity);
+    var n = t12.r / 255, e = t12.g / 255, r = t12.b / 255, i = Math.min(n, e, r), o = Math.max(n, e, r), u = NaN, a = o - i, s2 = (o + i) / 2;
+    return a ? (n === o ? u = (e - r) / a + (e < r) * 6 : e === o ? u = (r - n) / a + 2 : u = (n - e) / a + 4, a /= s2 < 0.5 ? o + i : 2 - o - i, u *= 60) : a = s2 > 0 && s2 < 1 ? 0 : u, new q(u, a, s2, t12.opacity);
   }
-  function Gt(t12, e, n, r) {
-    return arguments.length === 1 ? Vn(t12) : new P(t12, e, n, r ?? 1);
+  function qt(t12, n, e, r) {
+    return arguments.length === 1 ? oe(t12) : new q(t12, n, e, r ?? 1);
   }
-  function P(t12, e, n, r) {
-    this.h = +t12, this.s = +e, this.l = +n, this.opacity = +r;
+  function q(t12, n, e, r) {
+    this.h = +t12, this.s = +n, this.l = +e, this.opacity = +r;
   }
-  mt(P, Gt, At(nt, { brighter(t12) {
-    return t12 = t12 == null ? pt : Math.pow(pt, t12), new P(this.h, this.s, this.l * t12, this.opacity);
+  ht(q, qt, _t(tt, { brighter(t12) {
+    return t12 = t12 == null ? ft : Math.pow(ft, t12), new q(this.h, this.s, this.l * t12, this.opacity);
   }, darker(t12) {
-    return t12 = t12 == null ? st : Math.pow(st, t12), new P(this.h, this.s, this.l * t12, this.opacity);
+    return t12 = t12 == null ? ut : Math.pow(ut, t12), new q(this.h, this.s, this.l * t12, this.opacity);
   }, rgb() {
-    var t12 = this.h % 360 + (this.h < 0) * 360, e = isNaN(t12) || isNaN(this.s) ? 0 : this.s, n = this.l, r = n + (n < 0.5 ? n : 1 - n) * e, i = 2 * n - r;
-    return new I(me(t12 >= 240 ? t12 - 240 : t12 + 120, i, r), me(t12, i, r), me(t12 < 120 ? t12 + 240 : t12 - 120, i, r), this.opacity);
+    var t12 = this.h % 360 + (this.h < 0) * 360, n = isNaN(t12) || isNaN(this.s) ? 0 : this.s, e = this.l, r = e + (e < 0.5 ? e : 1 - e) * n, i = 2 * e - r;
+    return new E(sn(t12 >= 240 ? t12 - 240 : t12 + 120, i, r), sn(t12, i, r), sn(t12 < 120 ? t12 + 240 : t12 - 120, i, r), this.opacity);
   }, clamp() {
-    return new P(Xn(this.h), Lt(this.s), Lt(this.l), Vt(this.opacity));
+    return new q(ne(this.h), $t(this.s), $t(this.l), Rt(this.opacity));
   }, displayable() {
     return (0 <= this.s && this.s <= 1 || isNaN(this.s)) && 0 <= this.l && this.l <= 1 && 0 <= this.opacity && this.opacity <= 1;
   }, formatHsl() {
-    let t12 = Vt(this.opacity);
-    return `${t12 === 1 ? "hsl(" : "hsla("}${Xn(this.h)}, ${Lt(this.s) * 100}%, ${Lt(this.l) * 100}%${t12 === 1 ? ")" : `, ${t12})`}`;
+    let t12 = Rt(this.opacity);
+    return `${t12 === 1 ? "hsl(" : "hsla("}${ne(this.h)}, ${$t(this.s) * 100}%, ${$t(this.l) * 100}%${t12 === 1 ? ")" : `, ${t12})`}`;
   } }));
-  function Xn(t12) {
+  function ne(t12) {
     return t12 = (t12 || 0) % 360, t12 < 0 ? t12 + 360 : t12;
   }
-  function Lt(t12) {
+  function $t(t12) {
     return Math.max(0, Math.min(1, t12 || 0));
   }
-  function me(t12, e, n) {
-    return (t12 < 60 ? e + (n - e) * t12 / 60 : t12 < 180 ? n : t12 < 240 ? e + (n - e) * (240 - t12) / 60 : e) * 255;
+  function sn(t12, n, e) {
+    return (t12 < 60 ? n + (e - n) * t12 / 60 : t12 < 180 ? e : t12 < 240 ? n + (e - n) * (240 - t12) / 60 : n) * 255;
   }
-  var Yn = Math.PI / 180;
-  var Gn = 180 / Math.PI;
-  var Yt = 18;
-  var Un = 0.96422;
-  var Kn = 1;
-  var Qn = 0.82521;
-  var Zn = 4 / 29;
-  var ht = 6 / 29;
-  var Wn = 3 * ht * ht;
-  var Fi = ht * ht * ht;
-  function Jn(t12) {
-    if (t12 instanceof Y) return new Y(t12.l, t12.a, t12.b, t12.opacity);
-    if (t12 instanceof Q) return tr(t12);
-    t12 instanceof I || (t12 = ve(t12));
-    var e = xe(t12.r), n = xe(t12.g), r = xe(t12.b), i = de((0.2225045 * e + 0.7168786 * n + 0.0606169 * r) / Kn), o, u;
-    return e === n && n === r ? o = u = i : (o = de((0.4360747 * e + 0.3850649 * n + 0.1430804 * r) / Un), u = de((0.0139322 * e + 0.0971045 * n + 0.7141733 * r) / Qn)), new Y(116 * i - 16, 500 * (o - i), 200 * (i - u), t12.opacity);
+  var ue = Math.PI / 180;
+  var ae = 180 / Math.PI;
+  var Dt = 18;
+  var se = 0.96422;
+  var ce = 1;
+  var le = 0.82521;
+  var fe = 4 / 29;
+  var lt = 6 / 29;
+  var he = 3 * lt * lt;
+  var Hi = lt * lt * lt;
+  function pe(t12) {
+    if (t12 instanceof L) return new L(t12.l, t12.a, t12.b, t12.opacity);
+    if (t12 instanceof K) return me(t12);
+    t12 instanceof E || (t12 = pn(t12));
+    var n = hn(t12.r), e = hn(t12.g), r = hn(t12.b), i = cn((0.2225045 * n + 0.7168786 * e + 0.0606169 * r) / ce), o, u;
+    return n === e && e === r ? o = u = i : (o = cn((0.4360747 * n + 0.3850649 * e + 0.1430804 * r) / se), u = cn((0.0139322 * n + 0.0971045 * e + 0.7141733 * r) / le)), new L(116 * i - 16, 500 * (o - i), 200 * (i - u), t12.opacity);
   }
-  function jn(t12, e, n, r) {
-    return arguments.length === 1 ? Jn(t12) : new Y(t12, e, n, r ?? 1);
+  function ge(t12, n, e, r) {
+    return arguments.length === 1 ? pe(t12) : new L(t12, n, e, r ?? 1);
   }
-  function Y(t12, e, n, r) {
-    this.l = +t12, this.a = +e, this.b = +n, this.opacity = +r;
+  function L(t12, n, e, r) {
+    this.l = +t12, this.a = +n, this.b = +e, this.opacity = +r;
   }
-  mt(Y, jn, At(nt, { brighter(t12) {
-    return new Y(this.l + Yt * (t12 ?? 1), this.a, this.b, this.opacity);
+  ht(L, ge, _t(tt, { brighter(t12) {
+    return new L(this.l + Dt * (t12 ?? 1), this.a, this.b, this.opacity);
   }, darker(t12) {
-    return new Y(this.l - Yt * (t12 ?? 1), this.a, this.b, this.opacity);
+    return new L(this.l - Dt * (t12 ?? 1), this.a, this.b, this.opacity);
   }, rgb() {
-    var t12 = (this.l + 16) / 116, e = isNaN(this.a) ? t12 : t12 + this.a / 500, n = isNaN(this.b) ? t12 : t12 - this.b / 200;
-    return e = Un * ge(e), t12 = Kn * ge(t12), n = Qn * ge(n), new I(ye(3.1338561 * e - 1.6168667 * t12 - 0.4906146 * n), ye(-0.9787684 * e + 1.9161415 * t12 + 0.033454 * n), ye(0.0719453 * e - 0.2289914 * t12 + 1.4052427 * n), this.opacity);
+    var t12 = (this.l + 16) / 116, n = isNaN(this.a) ? t12 : t12 + this.a / 500, e = isNaN(this.b) ? t12 : t12 - this.b / 200;
+    return n = se * ln(n), t12 = ce * ln(t12), e = le * ln(e), new E(fn(3.1338561 * n - 1.6168667 * t12 - 0.4906146 * e), fn(-0.9787684 * n + 1.9161415 * t12 + 0.033454 * e), fn(0.0719453 * n - 0.2289914 * t12 + 1.4052427 * e), this.opacity);
   } }));
-  function de(t12) {
-    return t12 > Fi ? Math.pow(t12, 1 / 3) : t12 / Wn + Zn;
+  function cn(t12) {
+    return t12 > Hi ? Math.pow(t12, 1 / 3) : t12 / he + fe;
   }
-  function ge(t12) {
-    return t12 > ht ? t12 * t12 * t12 : Wn * (t12 - Zn);
+  function ln(t12) {
+    return t12 > lt ? t12 * t12 * t12 : he * (t12 - fe);
   }
-  function ye(t12) {
+  function fn(t12) {
     return 255 * (t12 <= 31308e-7 ? 12.92 * t12 : 1.055 * Math.pow(t12, 1 / 2.4) - 0.055);
   }
-  function xe(t12) {
+  function hn(t12) {
     return (t12 /= 255) <= 0.04045 ? t12 / 12.92 : Math.pow((t12 + 0.055) / 1.055, 2.4);
   }
+  function Fi(t12) {
+    if (t12 instanceof K) return new K(t12.h, t12.c, t12.l, t12.opacity);
+    if (t12 instanceof L || (t12 = pe(t12)), t12.a === 0 && t12.b === 0) return new K(NaN, 0 < t12.l && t12.l < 100 ? 0 : NaN, t12.l, t12.opacity);
+    var n = Math.atan2(t12.b, t12.a) * ae;
+    return new K(n < 0 ? n + 360 : n, Math.sqrt(t12.a * t12.a + t12.b * t12.b), t12.l, t12.opacity);
+  }
+  function Pt(t12, n, e, r) {
+    return arguments.length === 1 ? Fi(t12) : new K(t12, n, e, r ?? 1);
+  }
+  function K(t12, n, e, r) {
+    this.h = +t12, this.c = +n, this.l = +e, this.opacity = +r;
+  }
+  function me(t12) {
+    if (isNaN(t12.h)) return new L(t12.l, 0, 0, t12.opacity);
+    var n = t12.h * ue;
+    return new L(t12.l, Math.cos(n) * t12.c, Math.sin(n) * t12.c, t12.opacity);
+  }
+  ht(K, Pt, _t(tt, { brighter(t12) {
+    return new K(this.h, this.c, this.l + Dt * (t12 ?? 1), this.opacity);
+  }, darker(t12) {
+    return new K(this.h, this.c, this.l - Dt * (t12 ?? 1), this.opacity);
+  }, rgb() {
+    return me(this).rgb();
+  } }));
+  var de = -0.14861;
+  var gn = 1.78277;
+  var mn = -0.29227;
+  var Bt = -0.90649;
+  var vt = 1.97294;
+  var ee = vt * Bt;
+  var re = vt * gn;
+  var ie = gn * mn - Bt * de;
   function Li(t12) {
-    if (t12 instanceof Q) return new Q(t12.h, t12.c, t12.l, t12.opacity);
-    if (t12 instanceof Y || (t12 = Jn(t12)), t12.a === 0 && t12.b === 0) return new Q(NaN, 0 < t12.l && t12.l < 100 ? 0 : NaN, t12.l, t12.opacity);
-    var e = Math.atan2(t12.b, t12.a) * Gn;
-    return new Q(e < 0 ? e + 360 : e, Math.sqrt(t12.a * t12.a + t12.b * t12.b), t12.l, t12.opacity);
+    if (t12 instanceof ot) return new ot(t12.h, t12.s, t12.l, t12.opacity);
+    t12 instanceof E || (t12 = pn(t12));
+    var n = t12.r / 255, e = t12.g / 255, r = t12.b / 255, i = (ie * r + ee * n - re * e) / (ie + ee - re), o = r - i, u = (vt * (e - i) - mn * o) / Bt, a = Math.sqrt(u * u + o * o) / (vt * i * (1 - i)), s2 = a ? Math.atan2(u, o) * ae - 120 : NaN;
+    return new ot(s2 < 0 ? s2 + 360 : s2, a, i, t12.opacity);
   }
-  function Ut(t12, e, n, r) {
-    return arguments.length === 1 ? Li(t12) : new Q(t12, e, n, r ?? 1);
+  function Xt(t12, n, e, r) {
+    return arguments.length === 1 ? Li(t12) : new ot(t12, n, e, r ?? 1);
   }
-  function Q(t12, e, n, r) {
-    this.h = +t12, this.c = +e, this.l = +n, this.opacity = +r;
+  function ot(t12, n, e, r) {
+    this.h = +t12, this.s = +n, this.l = +e, this.opacity = +r;
   }
-  function tr(t12) {
-    if (isNaN(t12.h)) return new Y(t12.l, 0, 0, t12.opacity);
-    var e = t12.h * Yn;
-    return new Y(t12.l, Math.cos(e) * t12.c, Math.sin(e) * t12.c, t12.opacity);
-  }
-  mt(Q, Ut, At(nt, { brighter(t12) {
-    return new Q(this.h, this.c, this.l + Yt * (t12 ?? 1), this.opacity);
+  ht(ot, Xt, _t(tt, { brighter(t12) {
+    return t12 = t12 == null ? ft : Math.pow(ft, t12), new ot(this.h, this.s, this.l * t12, this.opacity);
   }, darker(t12) {
-    return new Q(this.h, this.c, this.l - Yt * (t12 ?? 1), this.opacity);
+    return t12 = t12 == null ? ut : Math.pow(ut, t12), new ot(this.h, this.s, this.l * t12, this.opacity);
   }, rgb() {
-    return tr(this).rgb();
+    var t12 = isNaN(this.h) ? 0 : (this.h + 120) * ue, n = +this.l, e = isNaN(this.s) ? 0 : this.s * n * (1 - n), r = Math.cos(t12), i = Math.sin(t12);
+    return new E(255 * (n + e * (de * r + gn * i)), 255 * (n + e * (mn * r + Bt * i)), 255 * (n + e * (vt * r)), this.opacity);
   } }));
-  var er = -0.14861;
-  var _e = 1.78277;
-  var we = -0.29227;
-  var Kt = -0.90649;
-  var Nt = 1.97294;
-  var Hn = Nt * Kt;
-  var Fn = Nt * _e;
-  var Ln = _e * we - Kt * er;
-  function Vi(t12) {
-    if (t12 instanceof at2) return new at2(t12.h, t12.s, t12.l, t12.opacity);
-    t12 instanceof I || (t12 = ve(t12));
-    var e = t12.r / 255, n = t12.g / 255, r = t12.b / 255, i = (Ln * r + Hn * e - Fn * n) / (Ln + Hn - Fn), o = r - i, u = (Nt * (n - i) - we * o) / Kt, a = Math.sqrt(u * u + o * o) / (Nt * i * (1 - i)), s2 = a ? Math.atan2(u, o) * Gn - 120 : NaN;
-    return new at2(s2 < 0 ? s2 + 360 : s2, a, i, t12.opacity);
-  }
-  function Qt(t12, e, n, r) {
-    return arguments.length === 1 ? Vi(t12) : new at2(t12, e, n, r ?? 1);
-  }
-  function at2(t12, e, n, r) {
-    this.h = +t12, this.s = +e, this.l = +n, this.opacity = +r;
-  }
-  mt(at2, Qt, At(nt, { brighter(t12) {
-    return t12 = t12 == null ? pt : Math.pow(pt, t12), new at2(this.h, this.s, this.l * t12, this.opacity);
-  }, darker(t12) {
-    return t12 = t12 == null ? st : Math.pow(st, t12), new at2(this.h, this.s, this.l * t12, this.opacity);
-  }, rgb() {
-    var t12 = isNaN(this.h) ? 0 : (this.h + 120) * Yn, e = +this.l, n = isNaN(this.s) ? 0 : this.s * e * (1 - e), r = Math.cos(t12), i = Math.sin(t12);
-    return new I(255 * (e + n * (er * r + _e * i)), 255 * (e + n * (we * r + Kt * i)), 255 * (e + n * (Nt * r)), this.opacity);
-  } }));
-  function ir(t12, e, n, r, i) {
+  function _e(t12, n, e, r, i) {
     var o = t12 * t12, u = o * t12;
-    return ((1 - 3 * t12 + 3 * o - u) * e + (4 - 6 * o + 3 * u) * n + (1 + 3 * t12 + 3 * o - 3 * u) * r + u * i) / 6;
+    return ((1 - 3 * t12 + 3 * o - u) * n + (4 - 6 * o + 3 * u) * e + (1 + 3 * t12 + 3 * o - 3 * u) * r + u * i) / 6;
+  }
+  function Vi(t12) {
+    var n = t12.length - 1;
+    return function(e) {
+      var r = e <= 0 ? e = 0 : e >= 1 ? (e = 1, n - 1) : Math.floor(e * n), i = t12[r], o = t12[r + 1], u = r > 0 ? t12[r - 1] : 2 * i - o, a = r < n - 1 ? t12[r + 2] : 2 * o - i;
+      return _e((e - r / n) * n, u, i, o, a);
+    };
   }
   function Yi(t12) {
-    var e = t12.length - 1;
-    return function(n) {
-      var r = n <= 0 ? n = 0 : n >= 1 ? (n = 1, e - 1) : Math.floor(n * e), i = t12[r], o = t12[r + 1], u = r > 0 ? t12[r - 1] : 2 * i - o, a = r < e - 1 ? t12[r + 2] : 2 * o - i;
-      return ir((n - r / e) * e, u, i, o, a);
+    var n = t12.length;
+    return function(e) {
+      var r = Math.floor(((e %= 1) < 0 ? ++e : e) * n), i = t12[(r + n - 1) % n], o = t12[r % n], u = t12[(r + 1) % n], a = t12[(r + 2) % n];
+      return _e((e - r / n) * n, i, o, u, a);
     };
   }
-  function Gi(t12) {
-    var e = t12.length;
-    return function(n) {
-      var r = Math.floor(((n %= 1) < 0 ? ++n : n) * e), i = t12[(r + e - 1) % e], o = t12[r % e], u = t12[(r + 1) % e], a = t12[(r + 2) % e];
-      return ir((n - r / e) * e, i, o, u, a);
+  var _n = (t12) => () => t12;
+  function we(t12, n) {
+    return function(e) {
+      return t12 + e * n;
     };
   }
-  var Ae = (t12) => () => t12;
-  function or(t12, e) {
-    return function(n) {
-      return t12 + n * e;
+  function Gi(t12, n, e) {
+    return t12 = Math.pow(t12, e), n = Math.pow(n, e) - t12, e = 1 / e, function(r) {
+      return Math.pow(t12 + r * n, e);
     };
   }
-  function Ui(t12, e, n) {
-    return t12 = Math.pow(t12, n), e = Math.pow(e, n) - t12, n = 1 / n, function(r) {
-      return Math.pow(t12 + r * e, n);
+  function wn(t12, n) {
+    var e = n - t12;
+    return e ? we(t12, e > 180 || e < -180 ? e - 360 * Math.round(e / 360) : e) : _n(isNaN(t12) ? n : t12);
+  }
+  function Ui(t12) {
+    return (t12 = +t12) == 1 ? z : function(n, e) {
+      return e - n ? Gi(n, e, t12) : _n(isNaN(n) ? e : n);
     };
   }
-  function Ee(t12, e) {
-    var n = e - t12;
-    return n ? or(t12, n > 180 || n < -180 ? n - 360 * Math.round(n / 360) : n) : Ae(isNaN(t12) ? e : t12);
+  function z(t12, n) {
+    var e = n - t12;
+    return e ? we(t12, e) : _n(isNaN(t12) ? n : t12);
   }
-  function Ki(t12) {
-    return (t12 = +t12) == 1 ? C : function(e, n) {
-      return n - e ? Ui(e, n, t12) : Ae(isNaN(e) ? n : e);
-    };
-  }
-  function C(t12, e) {
-    var n = e - t12;
-    return n ? or(t12, n) : Ae(isNaN(t12) ? e : t12);
-  }
-  var Ie = (function t(e) {
-    var n = Ki(e);
+  var xn = (function t(n) {
+    var e = Ui(n);
     function r(i, o) {
-      var u = n((i = Et(i)).r, (o = Et(o)).r), a = n(i.g, o.g), s2 = n(i.b, o.b), c = C(i.opacity, o.opacity);
-      return function(l) {
-        return i.r = u(l), i.g = a(l), i.b = s2(l), i.opacity = c(l), i + "";
+      var u = e((i = wt(i)).r, (o = wt(o)).r), a = e(i.g, o.g), s2 = e(i.b, o.b), c = z(i.opacity, o.opacity);
+      return function(f) {
+        return i.r = u(f), i.g = a(f), i.b = s2(f), i.opacity = c(f), i + "";
       };
     }
     return r.gamma = t, r;
   })(1);
-  function ur(t12) {
-    return function(e) {
-      var n = e.length, r = new Array(n), i = new Array(n), o = new Array(n), u, a;
-      for (u = 0; u < n; ++u) a = Et(e[u]), r[u] = a.r || 0, i[u] = a.g || 0, o[u] = a.b || 0;
+  function xe(t12) {
+    return function(n) {
+      var e = n.length, r = new Array(e), i = new Array(e), o = new Array(e), u, a;
+      for (u = 0; u < e; ++u) a = wt(n[u]), r[u] = a.r || 0, i[u] = a.g || 0, o[u] = a.b || 0;
       return r = t12(r), i = t12(i), o = t12(o), a.opacity = 1, function(s2) {
         return a.r = r(s2), a.g = i(s2), a.b = o(s2), a + "";
       };
     };
   }
-  var qs = ur(Yi);
-  var Ps = ur(Gi);
-  function Z(t12, e) {
-    return t12 = +t12, e = +e, function(n) {
-      return t12 * (1 - n) + e * n;
+  var ku = xe(Vi);
+  var Tu = xe(Yi);
+  function Q(t12, n) {
+    return t12 = +t12, n = +n, function(e) {
+      return t12 * (1 - e) + n * e;
     };
   }
-  var Me = /[-+]?(?:\d+\.?\d*|\.?\d+)(?:[eE][-+]?\d+)?/g;
-  var be = new RegExp(Me.source, "g");
-  function Qi(t12) {
+  var yn = /[-+]?(?:\d+\.?\d*|\.?\d+)(?:[eE][-+]?\d+)?/g;
+  var dn = new RegExp(yn.source, "g");
+  function Ki(t12) {
     return function() {
       return t12;
     };
   }
-  function Zi(t12) {
-    return function(e) {
-      return t12(e) + "";
+  function Qi(t12) {
+    return function(n) {
+      return t12(n) + "";
     };
   }
-  function ar(t12, e) {
-    var n = Me.lastIndex = be.lastIndex = 0, r, i, o, u = -1, a = [], s2 = [];
-    for (t12 = t12 + "", e = e + ""; (r = Me.exec(t12)) && (i = be.exec(e)); ) (o = i.index) > n && (o = e.slice(n, o), a[u] ? a[u] += o : a[++u] = o), (r = r[0]) === (i = i[0]) ? a[u] ? a[u] += i : a[++u] = i : (a[++u] = null, s2.push({ i: u, x: Z(r, i) })), n = be.lastIndex;
-    return n < e.length && (o = e.slice(n), a[u] ? a[u] += o : a[++u] = o), a.length < 2 ? s2[0] ? Zi(s2[0].x) : Qi(e) : (e = s2.length, function(c) {
-      for (var l = 0, p; l < e; ++l) a[(p = s2[l]).i] = p.x(c);
+  function be(t12, n) {
+    var e = yn.lastIndex = dn.lastIndex = 0, r, i, o, u = -1, a = [], s2 = [];
+    for (t12 = t12 + "", n = n + ""; (r = yn.exec(t12)) && (i = dn.exec(n)); ) (o = i.index) > e && (o = n.slice(e, o), a[u] ? a[u] += o : a[++u] = o), (r = r[0]) === (i = i[0]) ? a[u] ? a[u] += i : a[++u] = i : (a[++u] = null, s2.push({ i: u, x: Q(r, i) })), e = dn.lastIndex;
+    return e < n.length && (o = n.slice(e), a[u] ? a[u] += o : a[++u] = o), a.length < 2 ? s2[0] ? Qi(s2[0].x) : Ki(n) : (n = s2.length, function(c) {
+      for (var f = 0, p; f < n; ++f) a[(p = s2[f]).i] = p.x(c);
       return a.join("");
     });
   }
-  var nr = 180 / Math.PI;
-  var Ne = { translateX: 0, translateY: 0, rotate: 0, skewX: 0, scaleX: 1, scaleY: 1 };
-  function sr(t12, e, n, r, i, o) {
+  var ye = 180 / Math.PI;
+  var vn = { translateX: 0, translateY: 0, rotate: 0, skewX: 0, scaleX: 1, scaleY: 1 };
+  function Me(t12, n, e, r, i, o) {
     var u, a, s2;
-    return (u = Math.sqrt(t12 * t12 + e * e)) && (t12 /= u, e /= u), (s2 = t12 * n + e * r) && (n -= t12 * s2, r -= e * s2), (a = Math.sqrt(n * n + r * r)) && (n /= a, r /= a, s2 /= a), t12 * r < e * n && (t12 = -t12, e = -e, s2 = -s2, u = -u), { translateX: i, translateY: o, rotate: Math.atan2(e, t12) * nr, skewX: Math.atan(s2) * nr, scaleX: u, scaleY: a };
+    return (u = Math.sqrt(t12 * t12 + n * n)) && (t12 /= u, n /= u), (s2 = t12 * e + n * r) && (e -= t12 * s2, r -= n * s2), (a = Math.sqrt(e * e + r * r)) && (e /= a, r /= a, s2 /= a), t12 * r < n * e && (t12 = -t12, n = -n, s2 = -s2, u = -u), { translateX: i, translateY: o, rotate: Math.atan2(n, t12) * ye, skewX: Math.atan(s2) * ye, scaleX: u, scaleY: a };
   }
-  var Zt;
+  var Ht;
+  function Zi(t12) {
+    let n = new (typeof DOMMatrix == "function" ? DOMMatrix : WebKitCSSMatrix)(t12 + "");
+    return n.isIdentity ? vn : Me(n.a, n.b, n.c, n.d, n.e, n.f);
+  }
   function Wi(t12) {
-    let e = new (typeof DOMMatrix == "function" ? DOMMatrix : WebKitCSSMatrix)(t12 + "");
-    return e.isIdentity ? Ne : sr(e.a, e.b, e.c, e.d, e.e, e.f);
+    return t12 == null || (Ht || (Ht = document.createElementNS("http://www.w3.org/2000/svg", "g")), Ht.setAttribute("transform", t12), !(t12 = Ht.transform.baseVal.consolidate())) ? vn : (t12 = t12.matrix, Me(t12.a, t12.b, t12.c, t12.d, t12.e, t12.f));
   }
-  function Ji(t12) {
-    return t12 == null || (Zt || (Zt = document.createElementNS("http://www.w3.org/2000/svg", "g")), Zt.setAttribute("transform", t12), !(t12 = Zt.transform.baseVal.consolidate())) ? Ne : (t12 = t12.matrix, sr(t12.a, t12.b, t12.c, t12.d, t12.e, t12.f));
-  }
-  function cr(t12, e, n, r) {
+  function Ne(t12, n, e, r) {
     function i(c) {
       return c.length ? c.pop() + " " : "";
     }
-    function o(c, l, p, m, d, b) {
-      if (c !== p || l !== m) {
-        var N = d.push("translate(", null, e, null, n);
-        b.push({ i: N - 4, x: Z(c, p) }, { i: N - 2, x: Z(l, m) });
-      } else (p || m) && d.push("translate(" + p + e + m + n);
+    function o(c, f, p, g, m, b) {
+      if (c !== p || f !== g) {
+        var N = m.push("translate(", null, n, null, e);
+        b.push({ i: N - 4, x: Q(c, p) }, { i: N - 2, x: Q(f, g) });
+      } else (p || g) && m.push("translate(" + p + n + g + e);
     }
-    function u(c, l, p, m) {
-      c !== l ? (c - l > 180 ? l += 360 : l - c > 180 && (c += 360), m.push({ i: p.push(i(p) + "rotate(", null, r) - 2, x: Z(c, l) })) : l && p.push(i(p) + "rotate(" + l + r);
+    function u(c, f, p, g) {
+      c !== f ? (c - f > 180 ? f += 360 : f - c > 180 && (c += 360), g.push({ i: p.push(i(p) + "rotate(", null, r) - 2, x: Q(c, f) })) : f && p.push(i(p) + "rotate(" + f + r);
     }
-    function a(c, l, p, m) {
-      c !== l ? m.push({ i: p.push(i(p) + "skewX(", null, r) - 2, x: Z(c, l) }) : l && p.push(i(p) + "skewX(" + l + r);
+    function a(c, f, p, g) {
+      c !== f ? g.push({ i: p.push(i(p) + "skewX(", null, r) - 2, x: Q(c, f) }) : f && p.push(i(p) + "skewX(" + f + r);
     }
-    function s2(c, l, p, m, d, b) {
-      if (c !== p || l !== m) {
-        var N = d.push(i(d) + "scale(", null, ",", null, ")");
-        b.push({ i: N - 4, x: Z(c, p) }, { i: N - 2, x: Z(l, m) });
-      } else (p !== 1 || m !== 1) && d.push(i(d) + "scale(" + p + "," + m + ")");
+    function s2(c, f, p, g, m, b) {
+      if (c !== p || f !== g) {
+        var N = m.push(i(m) + "scale(", null, ",", null, ")");
+        b.push({ i: N - 4, x: Q(c, p) }, { i: N - 2, x: Q(f, g) });
+      } else (p !== 1 || g !== 1) && m.push(i(m) + "scale(" + p + "," + g + ")");
     }
-    return function(c, l) {
-      var p = [], m = [];
-      return c = t12(c), l = t12(l), o(c.translateX, c.translateY, l.translateX, l.translateY, p, m), u(c.rotate, l.rotate, p, m), a(c.skewX, l.skewX, p, m), s2(c.scaleX, c.scaleY, l.scaleX, l.scaleY, p, m), c = l = null, function(d) {
-        for (var b = -1, N = m.length, S; ++b < N; ) p[(S = m[b]).i] = S.x(d);
+    return function(c, f) {
+      var p = [], g = [];
+      return c = t12(c), f = t12(f), o(c.translateX, c.translateY, f.translateX, f.translateY, p, g), u(c.rotate, f.rotate, p, g), a(c.skewX, f.skewX, p, g), s2(c.scaleX, c.scaleY, f.scaleX, f.scaleY, p, g), c = f = null, function(m) {
+        for (var b = -1, N = g.length, k; ++b < N; ) p[(k = g[b]).i] = k.x(m);
         return p.join("");
       };
     };
   }
-  var fr = cr(Wi, "px, ", "px)", "deg)");
-  var lr = cr(Ji, ", ", ")", ")");
-  var ji = 1e-12;
-  function rr(t12) {
+  var Ae = Ne(Zi, "px, ", "px)", "deg)");
+  var Ee = Ne(Wi, ", ", ")", ")");
+  var Ji = 1e-12;
+  function ve(t12) {
     return ((t12 = Math.exp(t12)) + 1 / t12) / 2;
   }
-  function to(t12) {
+  function ji(t12) {
     return ((t12 = Math.exp(t12)) - 1 / t12) / 2;
   }
-  function eo(t12) {
+  function to(t12) {
     return ((t12 = Math.exp(2 * t12)) - 1) / (t12 + 1);
   }
-  var hr = (function t2(e, n, r) {
+  var Ie = (function t2(n, e, r) {
     function i(o, u) {
-      var a = o[0], s2 = o[1], c = o[2], l = u[0], p = u[1], m = u[2], d = l - a, b = p - s2, N = d * d + b * b, S, x;
-      if (N < ji) x = Math.log(m / c) / e, S = function(j) {
-        return [a + j * d, s2 + j * b, c * Math.exp(e * j * x)];
+      var a = o[0], s2 = o[1], c = o[2], f = u[0], p = u[1], g = u[2], m = f - a, b = p - s2, N = m * m + b * b, k, v;
+      if (N < Ji) v = Math.log(g / c) / n, k = function(j) {
+        return [a + j * m, s2 + j * b, c * Math.exp(n * j * v)];
       };
       else {
-        var T = Math.sqrt(N), z = (m * m - c * c + r * N) / (2 * c * n * T), H = (m * m - c * c - r * N) / (2 * m * n * T), O = Math.log(Math.sqrt(z * z + 1) - z), $ = Math.log(Math.sqrt(H * H + 1) - H);
-        x = ($ - O) / e, S = function(j) {
-          var Ot = j * x, $t = rr(O), Rt = c / (n * T) * ($t * eo(e * Ot + O) - to(O));
-          return [a + Rt * d, s2 + Rt * b, c * $t / rr(e * Ot + O)];
+        var T = Math.sqrt(N), S = (g * g - c * c + r * N) / (2 * c * e * T), B = (g * g - c * c - r * N) / (2 * g * e * T), O = Math.log(Math.sqrt(S * S + 1) - S), $ = Math.log(Math.sqrt(B * B + 1) - B);
+        v = ($ - O) / n, k = function(j) {
+          var It = j * v, kt = ve(O), Tt = c / (e * T) * (kt * to(n * It + O) - ji(O));
+          return [a + Tt * m, s2 + Tt * b, c * kt / ve(n * It + O)];
         };
       }
-      return S.duration = Math.abs(x) * 1e3 * e / Math.SQRT2, S;
+      return k.duration = Math.abs(v) * 1e3 * n / Math.SQRT2, k;
     }
     return i.rho = function(o) {
       var u = Math.max(1e-3, +o), a = u * u, s2 = a * a;
       return t2(u, a, s2);
     }, i;
   })(Math.SQRT2, 2, 4);
-  function pr(t12) {
-    return function(e, n) {
-      var r = t12((e = Gt(e)).h, (n = Gt(n)).h), i = C(e.s, n.s), o = C(e.l, n.l), u = C(e.opacity, n.opacity);
+  function ke(t12) {
+    return function(n, e) {
+      var r = t12((n = qt(n)).h, (e = qt(e)).h), i = z(n.s, e.s), o = z(n.l, e.l), u = z(n.opacity, e.opacity);
       return function(a) {
-        return e.h = r(a), e.s = i(a), e.l = o(a), e.opacity = u(a), e + "";
+        return n.h = r(a), n.s = i(a), n.l = o(a), n.opacity = u(a), n + "";
       };
     };
   }
-  var Bs = pr(Ee);
-  var Xs = pr(C);
-  function mr(t12) {
-    return function(e, n) {
-      var r = t12((e = Ut(e)).h, (n = Ut(n)).h), i = C(e.c, n.c), o = C(e.l, n.l), u = C(e.opacity, n.opacity);
+  var Su = ke(wn);
+  var zu = ke(z);
+  function Te(t12) {
+    return function(n, e) {
+      var r = t12((n = Pt(n)).h, (e = Pt(e)).h), i = z(n.c, e.c), o = z(n.l, e.l), u = z(n.opacity, e.opacity);
       return function(a) {
-        return e.h = r(a), e.c = i(a), e.l = o(a), e.opacity = u(a), e + "";
+        return n.h = r(a), n.c = i(a), n.l = o(a), n.opacity = u(a), n + "";
       };
     };
   }
-  var Hs = mr(Ee);
-  var Fs = mr(C);
-  function dr(t12) {
-    return (function e(n) {
-      n = +n;
+  var Cu = Te(wn);
+  var Ou = Te(z);
+  function Se(t12) {
+    return (function n(e) {
+      e = +e;
       function r(i, o) {
-        var u = t12((i = Qt(i)).h, (o = Qt(o)).h), a = C(i.s, o.s), s2 = C(i.l, o.l), c = C(i.opacity, o.opacity);
-        return function(l) {
-          return i.h = u(l), i.s = a(l), i.l = s2(Math.pow(l, n)), i.opacity = c(l), i + "";
+        var u = t12((i = Xt(i)).h, (o = Xt(o)).h), a = z(i.s, o.s), s2 = z(i.l, o.l), c = z(i.opacity, o.opacity);
+        return function(f) {
+          return i.h = u(f), i.s = a(f), i.l = s2(Math.pow(f, e)), i.opacity = c(f), i + "";
         };
       }
-      return r.gamma = e, r;
+      return r.gamma = n, r;
     })(1);
   }
-  var Ls = dr(Ee);
-  var Vs = dr(C);
-  var dt = 0;
-  var kt = 0;
-  var It = 0;
-  var yr = 1e3;
-  var Wt;
-  var St;
-  var Jt = 0;
-  var ft = 0;
-  var te = 0;
-  var Tt = typeof performance == "object" && performance.now ? performance : Date;
-  var xr = typeof window == "object" && window.requestAnimationFrame ? window.requestAnimationFrame.bind(window) : function(t12) {
+  var $u = Se(wn);
+  var Ru = Se(z);
+  var pt = 0;
+  var bt = 0;
+  var xt = 0;
+  var Ce = 1e3;
+  var Ft;
+  var Mt;
+  var Lt = 0;
+  var st = 0;
+  var Yt = 0;
+  var Nt = typeof performance == "object" && performance.now ? performance : Date;
+  var Oe = typeof window == "object" && window.requestAnimationFrame ? window.requestAnimationFrame.bind(window) : function(t12) {
     setTimeout(t12, 17);
   };
-  function ee() {
-    return ft || (xr(no), ft = Tt.now() + te);
+  function Gt() {
+    return st || (Oe(no), st = Nt.now() + Yt);
   }
   function no() {
-    ft = 0;
+    st = 0;
   }
-  function jt() {
+  function Vt() {
     this._call = this._time = this._next = null;
   }
-  jt.prototype = Se.prototype = { constructor: jt, restart: function(t12, e, n) {
+  Vt.prototype = Mn.prototype = { constructor: Vt, restart: function(t12, n, e) {
     if (typeof t12 != "function") throw new TypeError("callback is not a function");
-    n = (n == null ? ee() : +n) + (e == null ? 0 : +e), !this._next && St !== this && (St ? St._next = this : Wt = this, St = this), this._call = t12, this._time = n, ke();
+    e = (e == null ? Gt() : +e) + (n == null ? 0 : +n), !this._next && Mt !== this && (Mt ? Mt._next = this : Ft = this, Mt = this), this._call = t12, this._time = e, bn();
   }, stop: function() {
-    this._call && (this._call = null, this._time = 1 / 0, ke());
+    this._call && (this._call = null, this._time = 1 / 0, bn());
   } };
-  function Se(t12, e, n) {
-    var r = new jt();
-    return r.restart(t12, e, n), r;
+  function Mn(t12, n, e) {
+    var r = new Vt();
+    return r.restart(t12, n, e), r;
+  }
+  function eo() {
+    Gt(), ++pt;
+    for (var t12 = Ft, n; t12; ) (n = st - t12._time) >= 0 && t12._call.call(void 0, n), t12 = t12._next;
+    --pt;
+  }
+  function ze() {
+    st = (Lt = Nt.now()) + Yt, pt = bt = 0;
+    try {
+      eo();
+    } finally {
+      pt = 0, io(), st = 0;
+    }
   }
   function ro() {
-    ee(), ++dt;
-    for (var t12 = Wt, e; t12; ) (e = ft - t12._time) >= 0 && t12._call.call(void 0, e), t12 = t12._next;
-    --dt;
-  }
-  function gr() {
-    ft = (Jt = Tt.now()) + te, dt = kt = 0;
-    try {
-      ro();
-    } finally {
-      dt = 0, oo(), ft = 0;
-    }
+    var t12 = Nt.now(), n = t12 - Lt;
+    n > Ce && (Yt -= n, Lt = t12);
   }
   function io() {
-    var t12 = Tt.now(), e = t12 - Jt;
-    e > yr && (te -= e, Jt = t12);
+    for (var t12, n = Ft, e, r = 1 / 0; n; ) n._call ? (r > n._time && (r = n._time), t12 = n, n = n._next) : (e = n._next, n._next = null, n = t12 ? t12._next = e : Ft = e);
+    Mt = t12, bn(r);
   }
-  function oo() {
-    for (var t12, e = Wt, n, r = 1 / 0; e; ) e._call ? (r > e._time && (r = e._time), t12 = e, e = e._next) : (n = e._next, e._next = null, e = t12 ? t12._next = n : Wt = n);
-    St = t12, ke(r);
-  }
-  function ke(t12) {
-    if (!dt) {
-      kt && (kt = clearTimeout(kt));
-      var e = t12 - ft;
-      e > 24 ? (t12 < 1 / 0 && (kt = setTimeout(gr, Math.ceil(t12 - Tt.now() - te) + 1)), It && (It = clearInterval(It))) : (It || (Jt = Tt.now(), It = setInterval(io, yr)), dt = 1, xr(gr));
+  function bn(t12) {
+    if (!pt) {
+      bt && (bt = clearTimeout(bt));
+      var n = t12 - st;
+      n > 24 ? (t12 < 1 / 0 && (bt = setTimeout(ze, Math.ceil(t12 - Nt.now() - Yt) + 1)), xt && (xt = clearInterval(xt))) : (xt || (Lt = Nt.now(), xt = setInterval(ro, Ce)), pt = 1, Oe(ze));
     }
   }
-  function Te(t12, e, n) {
-    var r = new jt();
-    return e = e == null ? 0 : +e, r.restart((i) => {
-      r.stop(), t12(i + e);
-    }, e, n), r;
+  function Nn(t12, n, e) {
+    var r = new Vt();
+    return n = n == null ? 0 : +n, r.restart((i) => {
+      r.stop(), t12(i + n);
+    }, n, e), r;
   }
-  function _r(t12) {
+  function Re(t12) {
     return ((t12 *= 2) <= 1 ? t12 * t12 * t12 : (t12 -= 2) * t12 * t12 + 2) / 2;
   }
-  var ze = 3;
-  var Us = (function t3(e) {
-    e = +e;
-    function n(r) {
-      return Math.pow(r, e);
+  var An = 3;
+  var Pu = (function t3(n) {
+    n = +n;
+    function e(r) {
+      return Math.pow(r, n);
     }
-    return n.exponent = t3, n;
-  })(ze);
-  var Ks = (function t4(e) {
-    e = +e;
-    function n(r) {
-      return 1 - Math.pow(1 - r, e);
+    return e.exponent = t3, e;
+  })(An);
+  var Bu = (function t4(n) {
+    n = +n;
+    function e(r) {
+      return 1 - Math.pow(1 - r, n);
     }
-    return n.exponent = t4, n;
-  })(ze);
-  var Qs = (function t5(e) {
-    e = +e;
-    function n(r) {
-      return ((r *= 2) <= 1 ? Math.pow(r, e) : 2 - Math.pow(2 - r, e)) / 2;
+    return e.exponent = t4, e;
+  })(An);
+  var Xu = (function t5(n) {
+    n = +n;
+    function e(r) {
+      return ((r *= 2) <= 1 ? Math.pow(r, n) : 2 - Math.pow(2 - r, n)) / 2;
     }
-    return n.exponent = t5, n;
-  })(ze);
-  var uo = Math.PI;
-  var Zs = uo / 2;
-  function ne(t12) {
+    return e.exponent = t5, e;
+  })(An);
+  var oo = Math.PI;
+  var Hu = oo / 2;
+  function Ut(t12) {
     return (Math.pow(2, -10 * t12) - 9765625e-10) * 1.0009775171065494;
   }
-  var vr = 4 / 11;
-  var Ws = 6 / 11;
-  var Js = 8 / 11;
-  var js = 3 / 4;
-  var tc = 9 / 11;
-  var ec = 10 / 11;
-  var nc = 15 / 16;
-  var rc = 21 / 22;
-  var ic = 63 / 64;
-  var oc = 1 / vr / vr;
-  var Ce = 1.70158;
-  var uc = (function t6(e) {
-    e = +e;
-    function n(r) {
-      return (r = +r) * r * (e * (r - 1) + r);
+  var $e = 4 / 11;
+  var Fu = 6 / 11;
+  var Lu = 8 / 11;
+  var Vu = 3 / 4;
+  var Yu = 9 / 11;
+  var Gu = 10 / 11;
+  var Uu = 15 / 16;
+  var Ku = 21 / 22;
+  var Qu = 63 / 64;
+  var Zu = 1 / $e / $e;
+  var En = 1.70158;
+  var Wu = (function t6(n) {
+    n = +n;
+    function e(r) {
+      return (r = +r) * r * (n * (r - 1) + r);
     }
-    return n.overshoot = t6, n;
-  })(Ce);
-  var ac = (function t7(e) {
-    e = +e;
-    function n(r) {
-      return --r * r * ((r + 1) * e + r) + 1;
+    return e.overshoot = t6, e;
+  })(En);
+  var Ju = (function t7(n) {
+    n = +n;
+    function e(r) {
+      return --r * r * ((r + 1) * n + r) + 1;
     }
-    return n.overshoot = t7, n;
-  })(Ce);
-  var sc = (function t8(e) {
-    e = +e;
-    function n(r) {
-      return ((r *= 2) < 1 ? r * r * ((e + 1) * r - e) : (r -= 2) * r * ((e + 1) * r + e) + 2) / 2;
+    return e.overshoot = t7, e;
+  })(En);
+  var ju = (function t8(n) {
+    n = +n;
+    function e(r) {
+      return ((r *= 2) < 1 ? r * r * ((n + 1) * r - n) : (r -= 2) * r * ((n + 1) * r + n) + 2) / 2;
     }
-    return n.overshoot = t8, n;
-  })(Ce);
+    return e.overshoot = t8, e;
+  })(En);
   var gt = 2 * Math.PI;
-  var Oe = 1;
-  var $e = 0.3;
-  var cc = (function t9(e, n) {
-    var r = Math.asin(1 / (e = Math.max(1, e))) * (n /= gt);
+  var In = 1;
+  var kn = 0.3;
+  var ta = (function t9(n, e) {
+    var r = Math.asin(1 / (n = Math.max(1, n))) * (e /= gt);
     function i(o) {
-      return e * ne(- --o) * Math.sin((r - o) / n);
+      return n * Ut(- --o) * Math.sin((r - o) / e);
     }
     return i.amplitude = function(o) {
-      return t9(o, n * gt);
+      return t9(o, e * gt);
     }, i.period = function(o) {
-      return t9(e, o);
+      return t9(n, o);
     }, i;
-  })(Oe, $e);
-  var fc = (function t10(e, n) {
-    var r = Math.asin(1 / (e = Math.max(1, e))) * (n /= gt);
+  })(In, kn);
+  var na = (function t10(n, e) {
+    var r = Math.asin(1 / (n = Math.max(1, n))) * (e /= gt);
     function i(o) {
-      return 1 - e * ne(o = +o) * Math.sin((o + r) / n);
+      return 1 - n * Ut(o = +o) * Math.sin((o + r) / e);
     }
     return i.amplitude = function(o) {
-      return t10(o, n * gt);
+      return t10(o, e * gt);
     }, i.period = function(o) {
-      return t10(e, o);
+      return t10(n, o);
     }, i;
-  })(Oe, $e);
-  var lc = (function t11(e, n) {
-    var r = Math.asin(1 / (e = Math.max(1, e))) * (n /= gt);
+  })(In, kn);
+  var ea = (function t11(n, e) {
+    var r = Math.asin(1 / (n = Math.max(1, n))) * (e /= gt);
     function i(o) {
-      return ((o = o * 2 - 1) < 0 ? e * ne(-o) * Math.sin((r - o) / n) : 2 - e * ne(o) * Math.sin((r + o) / n)) / 2;
+      return ((o = o * 2 - 1) < 0 ? n * Ut(-o) * Math.sin((r - o) / e) : 2 - n * Ut(o) * Math.sin((r + o) / e)) / 2;
     }
     return i.amplitude = function(o) {
-      return t11(o, n * gt);
+      return t11(o, e * gt);
     }, i.period = function(o) {
-      return t11(e, o);
+      return t11(n, o);
     }, i;
-  })(Oe, $e);
-  var ao = vt("start", "end", "cancel", "interrupt");
-  var so = [];
-  var Mr = 0;
-  var wr = 1;
-  var Re = 2;
-  var re = 3;
-  var br = 4;
-  var De = 5;
-  var ie = 6;
-  function oe(t12, e, n, r, i, o) {
+  })(In, kn);
+  var uo = mt("start", "end", "cancel", "interrupt");
+  var ao = [];
+  var Pe = 0;
+  var De = 1;
+  var Tn = 2;
+  var Kt = 3;
+  var qe = 4;
+  var Sn = 5;
+  var Qt = 6;
+  function Zt(t12, n, e, r, i, o) {
     var u = t12.__transition;
     if (!u) t12.__transition = {};
-    else if (n in u) return;
-    co(t12, n, { name: e, index: r, group: i, on: ao, tween: so, time: o.time, delay: o.delay, duration: o.duration, ease: o.ease, timer: null, state: Mr });
+    else if (e in u) return;
+    so(t12, e, { name: n, index: r, group: i, on: uo, tween: ao, time: o.time, delay: o.delay, duration: o.duration, ease: o.ease, timer: null, state: Pe });
   }
-  function qe(t12, e) {
-    var n = B(t12, e);
-    if (n.state > Mr) throw new Error("too late; already scheduled");
-    return n;
+  function zn(t12, n) {
+    var e = P(t12, n);
+    if (e.state > Pe) throw new Error("too late; already scheduled");
+    return e;
   }
-  function G(t12, e) {
-    var n = B(t12, e);
-    if (n.state > re) throw new Error("too late; already running");
-    return n;
+  function V(t12, n) {
+    var e = P(t12, n);
+    if (e.state > Kt) throw new Error("too late; already running");
+    return e;
   }
-  function B(t12, e) {
-    var n = t12.__transition;
-    if (!n || !(n = n[e])) throw new Error("transition not found");
-    return n;
+  function P(t12, n) {
+    var e = t12.__transition;
+    if (!e || !(e = e[n])) throw new Error("transition not found");
+    return e;
   }
-  function co(t12, e, n) {
+  function so(t12, n, e) {
     var r = t12.__transition, i;
-    r[e] = n, n.timer = Se(o, 0, n.time);
+    r[n] = e, e.timer = Mn(o, 0, e.time);
     function o(c) {
-      n.state = wr, n.timer.restart(u, n.delay, n.time), n.delay <= c && u(c - n.delay);
+      e.state = De, e.timer.restart(u, e.delay, e.time), e.delay <= c && u(c - e.delay);
     }
     function u(c) {
-      var l, p, m, d;
-      if (n.state !== wr) return s2();
-      for (l in r) if (d = r[l], d.name === n.name) {
-        if (d.state === re) return Te(u);
-        d.state === br ? (d.state = ie, d.timer.stop(), d.on.call("interrupt", t12, t12.__data__, d.index, d.group), delete r[l]) : +l < e && (d.state = ie, d.timer.stop(), d.on.call("cancel", t12, t12.__data__, d.index, d.group), delete r[l]);
+      var f, p, g, m;
+      if (e.state !== De) return s2();
+      for (f in r) if (m = r[f], m.name === e.name) {
+        if (m.state === Kt) return Nn(u);
+        m.state === qe ? (m.state = Qt, m.timer.stop(), m.on.call("interrupt", t12, t12.__data__, m.index, m.group), delete r[f]) : +f < n && (m.state = Qt, m.timer.stop(), m.on.call("cancel", t12, t12.__data__, m.index, m.group), delete r[f]);
       }
-      if (Te(function() {
-        n.state === re && (n.state = br, n.timer.restart(a, n.delay, n.time), a(c));
-      }), n.state = Re, n.on.call("start", t12, t12.__data__, n.index, n.group), n.state === Re) {
-        for (n.state = re, i = new Array(m = n.tween.length), l = 0, p = -1; l < m; ++l) (d = n.tween[l].value.call(t12, t12.__data__, n.index, n.group)) && (i[++p] = d);
+      if (Nn(function() {
+        e.state === Kt && (e.state = qe, e.timer.restart(a, e.delay, e.time), a(c));
+      }), e.state = Tn, e.on.call("start", t12, t12.__data__, e.index, e.group), e.state === Tn) {
+        for (e.state = Kt, i = new Array(g = e.tween.length), f = 0, p = -1; f < g; ++f) (m = e.tween[f].value.call(t12, t12.__data__, e.index, e.group)) && (i[++p] = m);
         i.length = p + 1;
       }
     }
     function a(c) {
-      for (var l = c < n.duration ? n.ease.call(null, c / n.duration) : (n.timer.restart(s2), n.state = De, 1), p = -1, m = i.length; ++p < m; ) i[p].call(t12, l);
-      n.state === De && (n.on.call("end", t12, t12.__data__, n.index, n.group), s2());
+      for (var f = c < e.duration ? e.ease.call(null, c / e.duration) : (e.timer.restart(s2), e.state = Sn, 1), p = -1, g = i.length; ++p < g; ) i[p].call(t12, f);
+      e.state === Sn && (e.on.call("end", t12, t12.__data__, e.index, e.group), s2());
     }
     function s2() {
-      n.state = ie, n.timer.stop(), delete r[e];
+      e.state = Qt, e.timer.stop(), delete r[n];
       for (var c in r) return;
       delete t12.__transition;
     }
   }
-  function zt(t12, e) {
-    var n = t12.__transition, r, i, o = true, u;
-    if (n) {
-      e = e == null ? null : e + "";
-      for (u in n) {
-        if ((r = n[u]).name !== e) {
+  function At(t12, n) {
+    var e = t12.__transition, r, i, o = true, u;
+    if (e) {
+      n = n == null ? null : n + "";
+      for (u in e) {
+        if ((r = e[u]).name !== n) {
           o = false;
           continue;
         }
-        i = r.state > Re && r.state < De, r.state = ie, r.timer.stop(), r.on.call(i ? "interrupt" : "cancel", t12, t12.__data__, r.index, r.group), delete n[u];
+        i = r.state > Tn && r.state < Sn, r.state = Qt, r.timer.stop(), r.on.call(i ? "interrupt" : "cancel", t12, t12.__data__, r.index, r.group), delete e[u];
       }
       o && delete t12.__transition;
     }
   }
-  function fo(t12) {
+  function co(t12) {
     return this.each(function() {
-      zt(this, t12);
+      At(this, t12);
     });
   }
-  function lo(t12, e) {
-    var n, r;
+  function lo(t12, n) {
+    var e, r;
     return function() {
-      var i = G(this, t12), o = i.tween;
-      if (o !== n) {
-        r = n = o;
-        for (var u = 0, a = r.length; u < a; ++u) if (r[u].name === e) {
+      var i = V(this, t12), o = i.tween;
+      if (o !== e) {
+        r = e = o;
+        for (var u = 0, a = r.length; u < a; ++u) if (r[u].name === n) {
           r = r.slice(), r.splice(u, 1);
           break;
         }
@@ -3878,14 +3894,14 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       i.tween = r;
     };
   }
-  function ho(t12, e, n) {
+  function fo(t12, n, e) {
     var r, i;
-    if (typeof n != "function") throw new Error();
+    if (typeof e != "function") throw new Error();
     return function() {
-      var o = G(this, t12), u = o.tween;
+      var o = V(this, t12), u = o.tween;
       if (u !== r) {
         i = (r = u).slice();
-        for (var a = { name: e, value: n }, s2 = 0, c = i.length; s2 < c; ++s2) if (i[s2].name === e) {
+        for (var a = { name: n, value: e }, s2 = 0, c = i.length; s2 < c; ++s2) if (i[s2].name === n) {
           i[s2] = a;
           break;
         }
@@ -3894,28 +3910,28 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       o.tween = i;
     };
   }
-  function po(t12, e) {
-    var n = this._id;
+  function ho(t12, n) {
+    var e = this._id;
     if (t12 += "", arguments.length < 2) {
-      for (var r = B(this.node(), n).tween, i = 0, o = r.length, u; i < o; ++i) if ((u = r[i]).name === t12) return u.value;
+      for (var r = P(this.node(), e).tween, i = 0, o = r.length, u; i < o; ++i) if ((u = r[i]).name === t12) return u.value;
       return null;
     }
-    return this.each((e == null ? lo : ho)(n, t12, e));
+    return this.each((n == null ? lo : fo)(e, t12, n));
   }
-  function Pe(t12, e, n) {
+  function Cn(t12, n, e) {
     var r = t12._id;
     return t12.each(function() {
-      var i = G(this, r);
-      (i.value || (i.value = {}))[e] = n.apply(this, arguments);
+      var i = V(this, r);
+      (i.value || (i.value = {}))[n] = e.apply(this, arguments);
     }), function(i) {
-      return B(i, r).value[e];
+      return P(i, r).value[n];
     };
   }
-  function Nr(t12, e) {
-    var n;
-    return (typeof e == "number" ? Z : e instanceof ct ? Ie : (n = ct(e)) ? (e = n, Ie) : ar)(t12, e);
+  function Be(t12, n) {
+    var e;
+    return (typeof n == "number" ? Q : n instanceof at2 ? xn : (e = at2(n)) ? (n = e, xn) : be)(t12, n);
   }
-  function mo(t12) {
+  function po(t12) {
     return function() {
       this.removeAttribute(t12);
     };
@@ -3925,324 +3941,324 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       this.removeAttributeNS(t12.space, t12.local);
     };
   }
-  function yo(t12, e, n) {
-    var r, i = n + "", o;
+  function mo(t12, n, e) {
+    var r, i = e + "", o;
     return function() {
       var u = this.getAttribute(t12);
-      return u === i ? null : u === r ? o : o = e(r = u, n);
+      return u === i ? null : u === r ? o : o = n(r = u, e);
     };
   }
-  function xo(t12, e, n) {
-    var r, i = n + "", o;
+  function yo(t12, n, e) {
+    var r, i = e + "", o;
     return function() {
       var u = this.getAttributeNS(t12.space, t12.local);
-      return u === i ? null : u === r ? o : o = e(r = u, n);
+      return u === i ? null : u === r ? o : o = n(r = u, e);
     };
   }
-  function vo(t12, e, n) {
+  function vo(t12, n, e) {
     var r, i, o;
     return function() {
-      var u, a = n(this), s2;
-      return a == null ? void this.removeAttribute(t12) : (u = this.getAttribute(t12), s2 = a + "", u === s2 ? null : u === r && s2 === i ? o : (i = s2, o = e(r = u, a)));
+      var u, a = e(this), s2;
+      return a == null ? void this.removeAttribute(t12) : (u = this.getAttribute(t12), s2 = a + "", u === s2 ? null : u === r && s2 === i ? o : (i = s2, o = n(r = u, a)));
     };
   }
-  function _o(t12, e, n) {
+  function _o(t12, n, e) {
     var r, i, o;
     return function() {
-      var u, a = n(this), s2;
-      return a == null ? void this.removeAttributeNS(t12.space, t12.local) : (u = this.getAttributeNS(t12.space, t12.local), s2 = a + "", u === s2 ? null : u === r && s2 === i ? o : (i = s2, o = e(r = u, a)));
+      var u, a = e(this), s2;
+      return a == null ? void this.removeAttributeNS(t12.space, t12.local) : (u = this.getAttributeNS(t12.space, t12.local), s2 = a + "", u === s2 ? null : u === r && s2 === i ? o : (i = s2, o = n(r = u, a)));
     };
   }
-  function wo(t12, e) {
-    var n = tt(t12), r = n === "transform" ? lr : Nr;
-    return this.attrTween(t12, typeof e == "function" ? (n.local ? _o : vo)(n, r, Pe(this, "attr." + t12, e)) : e == null ? (n.local ? go : mo)(n) : (n.local ? xo : yo)(n, r, e));
+  function wo(t12, n) {
+    var e = dt(t12), r = e === "transform" ? Ee : Be;
+    return this.attrTween(t12, typeof n == "function" ? (e.local ? _o : vo)(e, r, Cn(this, "attr." + t12, n)) : n == null ? (e.local ? go : po)(e) : (e.local ? yo : mo)(e, r, n));
   }
-  function bo(t12, e) {
-    return function(n) {
-      this.setAttribute(t12, e.call(this, n));
+  function xo(t12, n) {
+    return function(e) {
+      this.setAttribute(t12, n.call(this, e));
     };
   }
-  function Mo(t12, e) {
-    return function(n) {
-      this.setAttributeNS(t12.space, t12.local, e.call(this, n));
+  function bo(t12, n) {
+    return function(e) {
+      this.setAttributeNS(t12.space, t12.local, n.call(this, e));
     };
   }
-  function No(t12, e) {
-    var n, r;
+  function Mo(t12, n) {
+    var e, r;
     function i() {
-      var o = e.apply(this, arguments);
-      return o !== r && (n = (r = o) && Mo(t12, o)), n;
+      var o = n.apply(this, arguments);
+      return o !== r && (e = (r = o) && bo(t12, o)), e;
     }
-    return i._value = e, i;
+    return i._value = n, i;
   }
-  function Ao(t12, e) {
-    var n, r;
+  function No(t12, n) {
+    var e, r;
     function i() {
-      var o = e.apply(this, arguments);
-      return o !== r && (n = (r = o) && bo(t12, o)), n;
+      var o = n.apply(this, arguments);
+      return o !== r && (e = (r = o) && xo(t12, o)), e;
     }
-    return i._value = e, i;
+    return i._value = n, i;
   }
-  function Eo(t12, e) {
-    var n = "attr." + t12;
-    if (arguments.length < 2) return (n = this.tween(n)) && n._value;
-    if (e == null) return this.tween(n, null);
-    if (typeof e != "function") throw new Error();
-    var r = tt(t12);
-    return this.tween(n, (r.local ? No : Ao)(r, e));
+  function Ao(t12, n) {
+    var e = "attr." + t12;
+    if (arguments.length < 2) return (e = this.tween(e)) && e._value;
+    if (n == null) return this.tween(e, null);
+    if (typeof n != "function") throw new Error();
+    var r = dt(t12);
+    return this.tween(e, (r.local ? Mo : No)(r, n));
   }
-  function Io(t12, e) {
+  function Eo(t12, n) {
     return function() {
-      qe(this, t12).delay = +e.apply(this, arguments);
+      zn(this, t12).delay = +n.apply(this, arguments);
     };
   }
-  function ko(t12, e) {
-    return e = +e, function() {
-      qe(this, t12).delay = e;
+  function Io(t12, n) {
+    return n = +n, function() {
+      zn(this, t12).delay = n;
     };
   }
-  function So(t12) {
-    var e = this._id;
-    return arguments.length ? this.each((typeof t12 == "function" ? Io : ko)(e, t12)) : B(this.node(), e).delay;
+  function ko(t12) {
+    var n = this._id;
+    return arguments.length ? this.each((typeof t12 == "function" ? Eo : Io)(n, t12)) : P(this.node(), n).delay;
   }
-  function To(t12, e) {
+  function To(t12, n) {
     return function() {
-      G(this, t12).duration = +e.apply(this, arguments);
+      V(this, t12).duration = +n.apply(this, arguments);
     };
   }
-  function zo(t12, e) {
-    return e = +e, function() {
-      G(this, t12).duration = e;
+  function So(t12, n) {
+    return n = +n, function() {
+      V(this, t12).duration = n;
     };
   }
-  function Co(t12) {
-    var e = this._id;
-    return arguments.length ? this.each((typeof t12 == "function" ? To : zo)(e, t12)) : B(this.node(), e).duration;
+  function zo(t12) {
+    var n = this._id;
+    return arguments.length ? this.each((typeof t12 == "function" ? To : So)(n, t12)) : P(this.node(), n).duration;
   }
-  function Oo(t12, e) {
-    if (typeof e != "function") throw new Error();
+  function Co(t12, n) {
+    if (typeof n != "function") throw new Error();
     return function() {
-      G(this, t12).ease = e;
+      V(this, t12).ease = n;
     };
   }
-  function $o(t12) {
-    var e = this._id;
-    return arguments.length ? this.each(Oo(e, t12)) : B(this.node(), e).ease;
+  function Oo(t12) {
+    var n = this._id;
+    return arguments.length ? this.each(Co(n, t12)) : P(this.node(), n).ease;
   }
-  function Ro(t12, e) {
+  function $o(t12, n) {
     return function() {
-      var n = e.apply(this, arguments);
-      if (typeof n != "function") throw new Error();
-      G(this, t12).ease = n;
+      var e = n.apply(this, arguments);
+      if (typeof e != "function") throw new Error();
+      V(this, t12).ease = e;
     };
+  }
+  function Ro(t12) {
+    if (typeof t12 != "function") throw new Error();
+    return this.each($o(this._id, t12));
   }
   function Do(t12) {
-    if (typeof t12 != "function") throw new Error();
-    return this.each(Ro(this._id, t12));
+    typeof t12 != "function" && (t12 = rn(t12));
+    for (var n = this._groups, e = n.length, r = new Array(e), i = 0; i < e; ++i) for (var o = n[i], u = o.length, a = r[i] = [], s2, c = 0; c < u; ++c) (s2 = o[c]) && t12.call(s2, s2.__data__, c, o) && a.push(s2);
+    return new W(r, this._parents, this._name, this._id);
   }
   function qo(t12) {
-    typeof t12 != "function" && (t12 = wt(t12));
-    for (var e = this._groups, n = e.length, r = new Array(n), i = 0; i < n; ++i) for (var o = e[i], u = o.length, a = r[i] = [], s2, c = 0; c < u; ++c) (s2 = o[c]) && t12.call(s2, s2.__data__, c, o) && a.push(s2);
-    return new J(r, this._parents, this._name, this._id);
+    if (t12._id !== this._id) throw new Error();
+    for (var n = this._groups, e = t12._groups, r = n.length, i = e.length, o = Math.min(r, i), u = new Array(r), a = 0; a < o; ++a) for (var s2 = n[a], c = e[a], f = s2.length, p = u[a] = new Array(f), g, m = 0; m < f; ++m) (g = s2[m] || c[m]) && (p[m] = g);
+    for (; a < r; ++a) u[a] = n[a];
+    return new W(u, this._parents, this._name, this._id);
   }
   function Po(t12) {
-    if (t12._id !== this._id) throw new Error();
-    for (var e = this._groups, n = t12._groups, r = e.length, i = n.length, o = Math.min(r, i), u = new Array(r), a = 0; a < o; ++a) for (var s2 = e[a], c = n[a], l = s2.length, p = u[a] = new Array(l), m, d = 0; d < l; ++d) (m = s2[d] || c[d]) && (p[d] = m);
-    for (; a < r; ++a) u[a] = e[a];
-    return new J(u, this._parents, this._name, this._id);
-  }
-  function Bo(t12) {
-    return (t12 + "").trim().split(/^|\s+/).every(function(e) {
-      var n = e.indexOf(".");
-      return n >= 0 && (e = e.slice(0, n)), !e || e === "start";
+    return (t12 + "").trim().split(/^|\s+/).every(function(n) {
+      var e = n.indexOf(".");
+      return e >= 0 && (n = n.slice(0, e)), !n || n === "start";
     });
   }
-  function Xo(t12, e, n) {
-    var r, i, o = Bo(e) ? qe : G;
+  function Bo(t12, n, e) {
+    var r, i, o = Po(n) ? zn : V;
     return function() {
       var u = o(this, t12), a = u.on;
-      a !== r && (i = (r = a).copy()).on(e, n), u.on = i;
+      a !== r && (i = (r = a).copy()).on(n, e), u.on = i;
     };
   }
-  function Ho(t12, e) {
-    var n = this._id;
-    return arguments.length < 2 ? B(this.node(), n).on.on(t12) : this.each(Xo(n, t12, e));
+  function Xo(t12, n) {
+    var e = this._id;
+    return arguments.length < 2 ? P(this.node(), e).on.on(t12) : this.each(Bo(e, t12, n));
   }
-  function Fo(t12) {
+  function Ho(t12) {
     return function() {
-      var e = this.parentNode;
-      for (var n in this.__transition) if (+n !== t12) return;
-      e && e.removeChild(this);
+      var n = this.parentNode;
+      for (var e in this.__transition) if (+e !== t12) return;
+      n && n.removeChild(this);
     };
   }
-  function Lo() {
-    return this.on("end.remove", Fo(this._id));
+  function Fo() {
+    return this.on("end.remove", Ho(this._id));
+  }
+  function Lo(t12) {
+    var n = this._name, e = this._id;
+    typeof t12 != "function" && (t12 = Ct(t12));
+    for (var r = this._groups, i = r.length, o = new Array(i), u = 0; u < i; ++u) for (var a = r[u], s2 = a.length, c = o[u] = new Array(s2), f, p, g = 0; g < s2; ++g) (f = a[g]) && (p = t12.call(f, f.__data__, g, a)) && ("__data__" in f && (p.__data__ = f.__data__), c[g] = p, Zt(c[g], n, e, g, c, P(f, e)));
+    return new W(o, this._parents, n, e);
   }
   function Vo(t12) {
-    var e = this._name, n = this._id;
-    typeof t12 != "function" && (t12 = rt(t12));
-    for (var r = this._groups, i = r.length, o = new Array(i), u = 0; u < i; ++u) for (var a = r[u], s2 = a.length, c = o[u] = new Array(s2), l, p, m = 0; m < s2; ++m) (l = a[m]) && (p = t12.call(l, l.__data__, m, a)) && ("__data__" in l && (p.__data__ = l.__data__), c[m] = p, oe(c[m], e, n, m, c, B(l, n)));
-    return new J(o, this._parents, e, n);
-  }
-  function Yo(t12) {
-    var e = this._name, n = this._id;
-    typeof t12 != "function" && (t12 = _t(t12));
-    for (var r = this._groups, i = r.length, o = [], u = [], a = 0; a < i; ++a) for (var s2 = r[a], c = s2.length, l, p = 0; p < c; ++p) if (l = s2[p]) {
-      for (var m = t12.call(l, l.__data__, p, s2), d, b = B(l, n), N = 0, S = m.length; N < S; ++N) (d = m[N]) && oe(d, e, n, N, m, b);
-      o.push(m), u.push(l);
+    var n = this._name, e = this._id;
+    typeof t12 != "function" && (t12 = en(t12));
+    for (var r = this._groups, i = r.length, o = [], u = [], a = 0; a < i; ++a) for (var s2 = r[a], c = s2.length, f, p = 0; p < c; ++p) if (f = s2[p]) {
+      for (var g = t12.call(f, f.__data__, p, s2), m, b = P(f, e), N = 0, k = g.length; N < k; ++N) (m = g[N]) && Zt(m, n, e, N, g, b);
+      o.push(g), u.push(f);
     }
-    return new J(o, u, e, n);
+    return new W(o, u, n, e);
   }
-  var Go = it.prototype.constructor;
-  function Uo() {
-    return new Go(this._groups, this._parents);
+  var Yo = et.prototype.constructor;
+  function Go() {
+    return new Yo(this._groups, this._parents);
   }
-  function Ko(t12, e) {
-    var n, r, i;
+  function Uo(t12, n) {
+    var e, r, i;
     return function() {
-      var o = et(this, t12), u = (this.style.removeProperty(t12), et(this, t12));
-      return o === u ? null : o === n && u === r ? i : i = e(n = o, r = u);
+      var o = nt(this, t12), u = (this.style.removeProperty(t12), nt(this, t12));
+      return o === u ? null : o === e && u === r ? i : i = n(e = o, r = u);
     };
   }
-  function Ar(t12) {
+  function Xe(t12) {
     return function() {
       this.style.removeProperty(t12);
     };
   }
-  function Qo(t12, e, n) {
-    var r, i = n + "", o;
+  function Ko(t12, n, e) {
+    var r, i = e + "", o;
     return function() {
-      var u = et(this, t12);
-      return u === i ? null : u === r ? o : o = e(r = u, n);
+      var u = nt(this, t12);
+      return u === i ? null : u === r ? o : o = n(r = u, e);
     };
   }
-  function Zo(t12, e, n) {
+  function Qo(t12, n, e) {
     var r, i, o;
     return function() {
-      var u = et(this, t12), a = n(this), s2 = a + "";
-      return a == null && (s2 = a = (this.style.removeProperty(t12), et(this, t12))), u === s2 ? null : u === r && s2 === i ? o : (i = s2, o = e(r = u, a));
+      var u = nt(this, t12), a = e(this), s2 = a + "";
+      return a == null && (s2 = a = (this.style.removeProperty(t12), nt(this, t12))), u === s2 ? null : u === r && s2 === i ? o : (i = s2, o = n(r = u, a));
     };
   }
-  function Wo(t12, e) {
-    var n, r, i, o = "style." + e, u = "end." + o, a;
+  function Zo(t12, n) {
+    var e, r, i, o = "style." + n, u = "end." + o, a;
     return function() {
-      var s2 = G(this, t12), c = s2.on, l = s2.value[o] == null ? a || (a = Ar(e)) : void 0;
-      (c !== n || i !== l) && (r = (n = c).copy()).on(u, i = l), s2.on = r;
+      var s2 = V(this, t12), c = s2.on, f = s2.value[o] == null ? a || (a = Xe(n)) : void 0;
+      (c !== e || i !== f) && (r = (e = c).copy()).on(u, i = f), s2.on = r;
     };
   }
-  function Jo(t12, e, n) {
-    var r = (t12 += "") == "transform" ? fr : Nr;
-    return e == null ? this.styleTween(t12, Ko(t12, r)).on("end.style." + t12, Ar(t12)) : typeof e == "function" ? this.styleTween(t12, Zo(t12, r, Pe(this, "style." + t12, e))).each(Wo(this._id, t12)) : this.styleTween(t12, Qo(t12, r, e), n).on("end.style." + t12, null);
+  function Wo(t12, n, e) {
+    var r = (t12 += "") == "transform" ? Ae : Be;
+    return n == null ? this.styleTween(t12, Uo(t12, r)).on("end.style." + t12, Xe(t12)) : typeof n == "function" ? this.styleTween(t12, Qo(t12, r, Cn(this, "style." + t12, n))).each(Zo(this._id, t12)) : this.styleTween(t12, Ko(t12, r, n), e).on("end.style." + t12, null);
   }
-  function jo(t12, e, n) {
+  function Jo(t12, n, e) {
     return function(r) {
-      this.style.setProperty(t12, e.call(this, r), n);
+      this.style.setProperty(t12, n.call(this, r), e);
     };
   }
-  function tu(t12, e, n) {
+  function jo(t12, n, e) {
     var r, i;
     function o() {
-      var u = e.apply(this, arguments);
-      return u !== i && (r = (i = u) && jo(t12, u, n)), r;
+      var u = n.apply(this, arguments);
+      return u !== i && (r = (i = u) && Jo(t12, u, e)), r;
     }
-    return o._value = e, o;
+    return o._value = n, o;
   }
-  function eu(t12, e, n) {
+  function tu(t12, n, e) {
     var r = "style." + (t12 += "");
     if (arguments.length < 2) return (r = this.tween(r)) && r._value;
-    if (e == null) return this.tween(r, null);
-    if (typeof e != "function") throw new Error();
-    return this.tween(r, tu(t12, e, n ?? ""));
+    if (n == null) return this.tween(r, null);
+    if (typeof n != "function") throw new Error();
+    return this.tween(r, jo(t12, n, e ?? ""));
   }
   function nu(t12) {
     return function() {
       this.textContent = t12;
     };
   }
-  function ru(t12) {
+  function eu(t12) {
     return function() {
-      var e = t12(this);
-      this.textContent = e ?? "";
+      var n = t12(this);
+      this.textContent = n ?? "";
     };
+  }
+  function ru(t12) {
+    return this.tween("text", typeof t12 == "function" ? eu(Cn(this, "text", t12)) : nu(t12 == null ? "" : t12 + ""));
   }
   function iu(t12) {
-    return this.tween("text", typeof t12 == "function" ? ru(Pe(this, "text", t12)) : nu(t12 == null ? "" : t12 + ""));
-  }
-  function ou(t12) {
-    return function(e) {
-      this.textContent = t12.call(this, e);
+    return function(n) {
+      this.textContent = t12.call(this, n);
     };
   }
-  function uu(t12) {
-    var e, n;
+  function ou(t12) {
+    var n, e;
     function r() {
       var i = t12.apply(this, arguments);
-      return i !== n && (e = (n = i) && ou(i)), e;
+      return i !== e && (n = (e = i) && iu(i)), n;
     }
     return r._value = t12, r;
   }
-  function au(t12) {
-    var e = "text";
-    if (arguments.length < 1) return (e = this.tween(e)) && e._value;
-    if (t12 == null) return this.tween(e, null);
+  function uu(t12) {
+    var n = "text";
+    if (arguments.length < 1) return (n = this.tween(n)) && n._value;
+    if (t12 == null) return this.tween(n, null);
     if (typeof t12 != "function") throw new Error();
-    return this.tween(e, uu(t12));
+    return this.tween(n, ou(t12));
+  }
+  function au() {
+    for (var t12 = this._name, n = this._id, e = He(), r = this._groups, i = r.length, o = 0; o < i; ++o) for (var u = r[o], a = u.length, s2, c = 0; c < a; ++c) if (s2 = u[c]) {
+      var f = P(s2, n);
+      Zt(s2, t12, e, c, u, { time: f.time + f.delay + f.duration, delay: 0, duration: f.duration, ease: f.ease });
+    }
+    return new W(r, this._parents, t12, e);
   }
   function su() {
-    for (var t12 = this._name, e = this._id, n = Er(), r = this._groups, i = r.length, o = 0; o < i; ++o) for (var u = r[o], a = u.length, s2, c = 0; c < a; ++c) if (s2 = u[c]) {
-      var l = B(s2, e);
-      oe(s2, t12, n, c, u, { time: l.time + l.delay + l.duration, delay: 0, duration: l.duration, ease: l.ease });
-    }
-    return new J(r, this._parents, t12, n);
-  }
-  function cu() {
-    var t12, e, n = this, r = n._id, i = n.size();
+    var t12, n, e = this, r = e._id, i = e.size();
     return new Promise(function(o, u) {
       var a = { value: u }, s2 = { value: function() {
         --i === 0 && o();
       } };
-      n.each(function() {
-        var c = G(this, r), l = c.on;
-        l !== t12 && (e = (t12 = l).copy(), e._.cancel.push(a), e._.interrupt.push(a), e._.end.push(s2)), c.on = e;
+      e.each(function() {
+        var c = V(this, r), f = c.on;
+        f !== t12 && (n = (t12 = f).copy(), n._.cancel.push(a), n._.interrupt.push(a), n._.end.push(s2)), c.on = n;
       }), i === 0 && o();
     });
   }
-  var fu = 0;
-  function J(t12, e, n, r) {
-    this._groups = t12, this._parents = e, this._name = n, this._id = r;
+  var cu = 0;
+  function W(t12, n, e, r) {
+    this._groups = t12, this._parents = n, this._name = e, this._id = r;
   }
   function lu(t12) {
-    return it().transition(t12);
+    return et().transition(t12);
   }
-  function Er() {
-    return ++fu;
+  function He() {
+    return ++cu;
   }
-  var W = it.prototype;
-  J.prototype = lu.prototype = { constructor: J, select: Vo, selectAll: Yo, selectChild: W.selectChild, selectChildren: W.selectChildren, filter: qo, merge: Po, selection: Uo, transition: su, call: W.call, nodes: W.nodes, node: W.node, size: W.size, empty: W.empty, each: W.each, on: Ho, attr: wo, attrTween: Eo, style: Jo, styleTween: eu, text: iu, textTween: au, remove: Lo, tween: po, delay: So, duration: Co, ease: $o, easeVarying: Do, end: cu, [Symbol.iterator]: W[Symbol.iterator] };
-  var hu = { time: null, delay: 0, duration: 250, ease: _r };
-  function pu(t12, e) {
-    for (var n; !(n = t12.__transition) || !(n = n[e]); ) if (!(t12 = t12.parentNode)) throw new Error(`transition ${e} not found`);
-    return n;
+  var Z = et.prototype;
+  W.prototype = lu.prototype = { constructor: W, select: Lo, selectAll: Vo, selectChild: Z.selectChild, selectChildren: Z.selectChildren, filter: Do, merge: qo, selection: Go, transition: au, call: Z.call, nodes: Z.nodes, node: Z.node, size: Z.size, empty: Z.empty, each: Z.each, on: Xo, attr: wo, attrTween: Ao, style: Wo, styleTween: tu, text: ru, textTween: uu, remove: Fo, tween: ho, delay: ko, duration: zo, ease: Oo, easeVarying: Ro, end: su, [Symbol.iterator]: Z[Symbol.iterator] };
+  var fu = { time: null, delay: 0, duration: 250, ease: Re };
+  function hu(t12, n) {
+    for (var e; !(e = t12.__transition) || !(e = e[n]); ) if (!(t12 = t12.parentNode)) throw new Error(`transition ${n} not found`);
+    return e;
   }
-  function mu(t12) {
-    var e, n;
-    t12 instanceof J ? (e = t12._id, t12 = t12._name) : (e = Er(), (n = hu).time = ee(), t12 = t12 == null ? null : t12 + "");
-    for (var r = this._groups, i = r.length, o = 0; o < i; ++o) for (var u = r[o], a = u.length, s2, c = 0; c < a; ++c) (s2 = u[c]) && oe(s2, t12, e, c, u, n || pu(s2, e));
-    return new J(r, this._parents, t12, e);
+  function pu(t12) {
+    var n, e;
+    t12 instanceof W ? (n = t12._id, t12 = t12._name) : (n = He(), (e = fu).time = Gt(), t12 = t12 == null ? null : t12 + "");
+    for (var r = this._groups, i = r.length, o = 0; o < i; ++o) for (var u = r[o], a = u.length, s2, c = 0; c < a; ++c) (s2 = u[c]) && Zt(s2, t12, n, c, u, e || hu(s2, n));
+    return new W(r, this._parents, t12, n);
   }
-  it.prototype.interrupt = fo;
-  it.prototype.transition = mu;
-  var Ct = (t12) => () => t12;
-  function Be(t12, { sourceEvent: e, target: n, transform: r, dispatch: i }) {
-    Object.defineProperties(this, { type: { value: t12, enumerable: true, configurable: true }, sourceEvent: { value: e, enumerable: true, configurable: true }, target: { value: n, enumerable: true, configurable: true }, transform: { value: r, enumerable: true, configurable: true }, _: { value: i } });
+  et.prototype.interrupt = co;
+  et.prototype.transition = pu;
+  var Wt = (t12) => () => t12;
+  function gu(t12, { sourceEvent: n, target: e, transform: r, dispatch: i }) {
+    Object.defineProperties(this, { type: { value: t12, enumerable: true, configurable: true }, sourceEvent: { value: n, enumerable: true, configurable: true }, target: { value: e, enumerable: true, configurable: true }, transform: { value: r, enumerable: true, configurable: true }, _: { value: i } });
   }
-  function X(t12, e, n) {
-    this.k = t12, this.x = e, this.y = n;
+  function J(t12, n, e) {
+    this.k = t12, this.x = n, this.y = e;
   }
-  X.prototype = { constructor: X, scale: function(t12) {
-    return t12 === 1 ? this : new X(this.k * t12, this.x, this.y);
-  }, translate: function(t12, e) {
-    return t12 === 0 & e === 0 ? this : new X(this.k, this.x + this.k * t12, this.y + this.k * e);
+  J.prototype = { constructor: J, scale: function(t12) {
+    return t12 === 1 ? this : new J(this.k * t12, this.x, this.y);
+  }, translate: function(t12, n) {
+    return t12 === 0 & n === 0 ? this : new J(this.k, this.x + this.k * t12, this.y + this.k * n);
   }, apply: function(t12) {
     return [t12[0] * this.k + this.x, t12[1] * this.k + this.y];
   }, applyX: function(t12) {
@@ -4262,207 +4278,207 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
   }, toString: function() {
     return "translate(" + this.x + "," + this.y + ") scale(" + this.k + ")";
   } };
-  var yt = new X(1, 0, 0);
-  Xe.prototype = X.prototype;
-  function Xe(t12) {
-    for (; !t12.__zoom; ) if (!(t12 = t12.parentNode)) return yt;
+  var Jt = new J(1, 0, 0);
+  mu.prototype = J.prototype;
+  function mu(t12) {
+    for (; !t12.__zoom; ) if (!(t12 = t12.parentNode)) return Jt;
     return t12.__zoom;
   }
-  function ue(t12) {
+  function On(t12) {
     t12.stopImmediatePropagation();
   }
-  function xt(t12) {
+  function Et(t12) {
     t12.preventDefault(), t12.stopImmediatePropagation();
   }
   function du(t12) {
     return (!t12.ctrlKey || t12.type === "wheel") && !t12.button;
   }
-  function gu() {
+  function yu() {
     var t12 = this;
     return t12 instanceof SVGElement ? (t12 = t12.ownerSVGElement || t12, t12.hasAttribute("viewBox") ? (t12 = t12.viewBox.baseVal, [[t12.x, t12.y], [t12.x + t12.width, t12.y + t12.height]]) : [[0, 0], [t12.width.baseVal.value, t12.height.baseVal.value]]) : [[0, 0], [t12.clientWidth, t12.clientHeight]];
   }
-  function Ir() {
-    return this.__zoom || yt;
+  function Fe() {
+    return this.__zoom || Jt;
   }
-  function yu(t12) {
+  function vu(t12) {
     return -t12.deltaY * (t12.deltaMode === 1 ? 0.05 : t12.deltaMode ? 1 : 2e-3) * (t12.ctrlKey ? 10 : 1);
   }
-  function xu() {
+  function _u() {
     return navigator.maxTouchPoints || "ontouchstart" in this;
   }
-  function vu(t12, e, n) {
-    var r = t12.invertX(e[0][0]) - n[0][0], i = t12.invertX(e[1][0]) - n[1][0], o = t12.invertY(e[0][1]) - n[0][1], u = t12.invertY(e[1][1]) - n[1][1];
+  function wu(t12, n, e) {
+    var r = t12.invertX(n[0][0]) - e[0][0], i = t12.invertX(n[1][0]) - e[1][0], o = t12.invertY(n[0][1]) - e[0][1], u = t12.invertY(n[1][1]) - e[1][1];
     return t12.translate(i > r ? (r + i) / 2 : Math.min(0, r) || Math.max(0, i), u > o ? (o + u) / 2 : Math.min(0, o) || Math.max(0, u));
   }
-  function kr() {
-    var t12 = du, e = gu, n = vu, r = yu, i = xu, o = [0, 1 / 0], u = [[-1 / 0, -1 / 0], [1 / 0, 1 / 0]], a = 250, s2 = hr, c = vt("start", "zoom", "end"), l, p, m, d = 500, b = 150, N = 0, S = 10;
-    function x(f) {
-      f.property("__zoom", Ir).on("wheel.zoom", Ot, { passive: false }).on("mousedown.zoom", $t).on("dblclick.zoom", Rt).filter(i).on("touchstart.zoom", Sr).on("touchmove.zoom", Tr).on("touchend.zoom touchcancel.zoom", zr).style("-webkit-tap-highlight-color", "rgba(0,0,0,0)");
+  function xu() {
+    var t12 = du, n = yu, e = wu, r = vu, i = _u, o = [0, 1 / 0], u = [[-1 / 0, -1 / 0], [1 / 0, 1 / 0]], a = 250, s2 = Ie, c = mt("start", "zoom", "end"), f, p, g, m = 500, b = 150, N = 0, k = 10;
+    function v(l) {
+      l.property("__zoom", Fe).on("wheel.zoom", It, { passive: false }).on("mousedown.zoom", kt).on("dblclick.zoom", Tt).filter(i).on("touchstart.zoom", Le).on("touchmove.zoom", Ve).on("touchend.zoom touchcancel.zoom", Ye).style("-webkit-tap-highlight-color", "rgba(0,0,0,0)");
     }
-    x.transform = function(f, g, h2, y) {
-      var v = f.selection ? f.selection() : f;
-      v.property("__zoom", Ir), f !== v ? O(f, g, h2, y) : v.interrupt().each(function() {
-        $(this, arguments).event(y).start().zoom(null, typeof g == "function" ? g.apply(this, arguments) : g).end();
+    v.transform = function(l, d, h2, y) {
+      var _ = l.selection ? l.selection() : l;
+      _.property("__zoom", Fe), l !== _ ? O(l, d, h2, y) : _.interrupt().each(function() {
+        $(this, arguments).event(y).start().zoom(null, typeof d == "function" ? d.apply(this, arguments) : d).end();
       });
-    }, x.scaleBy = function(f, g, h2, y) {
-      x.scaleTo(f, function() {
-        var v = this.__zoom.k, _ = typeof g == "function" ? g.apply(this, arguments) : g;
-        return v * _;
+    }, v.scaleBy = function(l, d, h2, y) {
+      v.scaleTo(l, function() {
+        var _ = this.__zoom.k, w = typeof d == "function" ? d.apply(this, arguments) : d;
+        return _ * w;
       }, h2, y);
-    }, x.scaleTo = function(f, g, h2, y) {
-      x.transform(f, function() {
-        var v = e.apply(this, arguments), _ = this.__zoom, w = h2 == null ? H(v) : typeof h2 == "function" ? h2.apply(this, arguments) : h2, M = _.invert(w), E = typeof g == "function" ? g.apply(this, arguments) : g;
-        return n(z(T(_, E), w, M), v, u);
+    }, v.scaleTo = function(l, d, h2, y) {
+      v.transform(l, function() {
+        var _ = n.apply(this, arguments), w = this.__zoom, x = h2 == null ? B(_) : typeof h2 == "function" ? h2.apply(this, arguments) : h2, M = w.invert(x), A = typeof d == "function" ? d.apply(this, arguments) : d;
+        return e(S(T(w, A), x, M), _, u);
       }, h2, y);
-    }, x.translateBy = function(f, g, h2, y) {
-      x.transform(f, function() {
-        return n(this.__zoom.translate(typeof g == "function" ? g.apply(this, arguments) : g, typeof h2 == "function" ? h2.apply(this, arguments) : h2), e.apply(this, arguments), u);
+    }, v.translateBy = function(l, d, h2, y) {
+      v.transform(l, function() {
+        return e(this.__zoom.translate(typeof d == "function" ? d.apply(this, arguments) : d, typeof h2 == "function" ? h2.apply(this, arguments) : h2), n.apply(this, arguments), u);
       }, null, y);
-    }, x.translateTo = function(f, g, h2, y, v) {
-      x.transform(f, function() {
-        var _ = e.apply(this, arguments), w = this.__zoom, M = y == null ? H(_) : typeof y == "function" ? y.apply(this, arguments) : y;
-        return n(yt.translate(M[0], M[1]).scale(w.k).translate(typeof g == "function" ? -g.apply(this, arguments) : -g, typeof h2 == "function" ? -h2.apply(this, arguments) : -h2), _, u);
-      }, y, v);
+    }, v.translateTo = function(l, d, h2, y, _) {
+      v.transform(l, function() {
+        var w = n.apply(this, arguments), x = this.__zoom, M = y == null ? B(w) : typeof y == "function" ? y.apply(this, arguments) : y;
+        return e(Jt.translate(M[0], M[1]).scale(x.k).translate(typeof d == "function" ? -d.apply(this, arguments) : -d, typeof h2 == "function" ? -h2.apply(this, arguments) : -h2), w, u);
+      }, y, _);
     };
-    function T(f, g) {
-      return g = Math.max(o[0], Math.min(o[1], g)), g === f.k ? f : new X(g, f.x, f.y);
+    function T(l, d) {
+      return d = Math.max(o[0], Math.min(o[1], d)), d === l.k ? l : new J(d, l.x, l.y);
     }
-    function z(f, g, h2) {
-      var y = g[0] - h2[0] * f.k, v = g[1] - h2[1] * f.k;
-      return y === f.x && v === f.y ? f : new X(f.k, y, v);
+    function S(l, d, h2) {
+      var y = d[0] - h2[0] * l.k, _ = d[1] - h2[1] * l.k;
+      return y === l.x && _ === l.y ? l : new J(l.k, y, _);
     }
-    function H(f) {
-      return [(+f[0][0] + +f[1][0]) / 2, (+f[0][1] + +f[1][1]) / 2];
+    function B(l) {
+      return [(+l[0][0] + +l[1][0]) / 2, (+l[0][1] + +l[1][1]) / 2];
     }
-    function O(f, g, h2, y) {
-      f.on("start.zoom", function() {
+    function O(l, d, h2, y) {
+      l.on("start.zoom", function() {
         $(this, arguments).event(y).start();
       }).on("interrupt.zoom end.zoom", function() {
         $(this, arguments).event(y).end();
       }).tween("zoom", function() {
-        var v = this, _ = arguments, w = $(v, _).event(y), M = e.apply(v, _), E = h2 == null ? H(M) : typeof h2 == "function" ? h2.apply(v, _) : h2, F = Math.max(M[1][0] - M[0][0], M[1][1] - M[0][1]), k = v.__zoom, R = typeof g == "function" ? g.apply(v, _) : g, U = s2(k.invert(E).concat(F / k.k), R.invert(E).concat(F / R.k));
+        var _ = this, w = arguments, x = $(_, w).event(y), M = n.apply(_, w), A = h2 == null ? B(M) : typeof h2 == "function" ? h2.apply(_, w) : h2, X = Math.max(M[1][0] - M[0][0], M[1][1] - M[0][1]), I = _.__zoom, R = typeof d == "function" ? d.apply(_, w) : d, Y = s2(I.invert(A).concat(X / I.k), R.invert(A).concat(X / R.k));
         return function(D) {
           if (D === 1) D = R;
           else {
-            var K = U(D), ae = F / K[2];
-            D = new X(ae, E[0] - K[0] * ae, E[1] - K[1] * ae);
+            var G = Y(D), jt = X / G[2];
+            D = new J(jt, A[0] - G[0] * jt, A[1] - G[1] * jt);
           }
-          w.zoom(null, D);
+          x.zoom(null, D);
         };
       });
     }
-    function $(f, g, h2) {
-      return !h2 && f.__zooming || new j(f, g);
+    function $(l, d, h2) {
+      return !h2 && l.__zooming || new j(l, d);
     }
-    function j(f, g) {
-      this.that = f, this.args = g, this.active = 0, this.sourceEvent = null, this.extent = e.apply(f, g), this.taps = 0;
+    function j(l, d) {
+      this.that = l, this.args = d, this.active = 0, this.sourceEvent = null, this.extent = n.apply(l, d), this.taps = 0;
     }
-    j.prototype = { event: function(f) {
-      return f && (this.sourceEvent = f), this;
+    j.prototype = { event: function(l) {
+      return l && (this.sourceEvent = l), this;
     }, start: function() {
       return ++this.active === 1 && (this.that.__zooming = this, this.emit("start")), this;
-    }, zoom: function(f, g) {
-      return this.mouse && f !== "mouse" && (this.mouse[1] = g.invert(this.mouse[0])), this.touch0 && f !== "touch" && (this.touch0[1] = g.invert(this.touch0[0])), this.touch1 && f !== "touch" && (this.touch1[1] = g.invert(this.touch1[0])), this.that.__zoom = g, this.emit("zoom"), this;
+    }, zoom: function(l, d) {
+      return this.mouse && l !== "mouse" && (this.mouse[1] = d.invert(this.mouse[0])), this.touch0 && l !== "touch" && (this.touch0[1] = d.invert(this.touch0[0])), this.touch1 && l !== "touch" && (this.touch1[1] = d.invert(this.touch1[0])), this.that.__zoom = d, this.emit("zoom"), this;
     }, end: function() {
       return --this.active === 0 && (delete this.that.__zooming, this.emit("end")), this;
-    }, emit: function(f) {
-      var g = q(this.that).datum();
-      c.call(f, this.that, new Be(f, { sourceEvent: this.sourceEvent, target: x, type: f, transform: this.that.__zoom, dispatch: c }), g);
+    }, emit: function(l) {
+      var d = H(this.that).datum();
+      c.call(l, this.that, new gu(l, { sourceEvent: this.sourceEvent, target: v, transform: this.that.__zoom, dispatch: c }), d);
     } };
-    function Ot(f, ...g) {
+    function It(l, ...d) {
       if (!t12.apply(this, arguments)) return;
-      var h2 = $(this, g).event(f), y = this.__zoom, v = Math.max(o[0], Math.min(o[1], y.k * Math.pow(2, r.apply(this, arguments)))), _ = L(f);
-      if (h2.wheel) (h2.mouse[0][0] !== _[0] || h2.mouse[0][1] !== _[1]) && (h2.mouse[1] = y.invert(h2.mouse[0] = _)), clearTimeout(h2.wheel);
+      var h2 = $(this, d).event(l), y = this.__zoom, _ = Math.max(o[0], Math.min(o[1], y.k * Math.pow(2, r.apply(this, arguments)))), w = U(l);
+      if (h2.wheel) (h2.mouse[0][0] !== w[0] || h2.mouse[0][1] !== w[1]) && (h2.mouse[1] = y.invert(h2.mouse[0] = w)), clearTimeout(h2.wheel);
       else {
-        if (y.k === v) return;
-        h2.mouse = [_, y.invert(_)], zt(this), h2.start();
+        if (y.k === _) return;
+        h2.mouse = [w, y.invert(w)], At(this), h2.start();
       }
-      xt(f), h2.wheel = setTimeout(w, b), h2.zoom("mouse", n(z(T(y, v), h2.mouse[0], h2.mouse[1]), h2.extent, u));
-      function w() {
+      Et(l), h2.wheel = setTimeout(x, b), h2.zoom("mouse", e(S(T(y, _), h2.mouse[0], h2.mouse[1]), h2.extent, u));
+      function x() {
         h2.wheel = null, h2.end();
       }
     }
-    function $t(f, ...g) {
-      if (m || !t12.apply(this, arguments)) return;
-      var h2 = f.currentTarget, y = $(this, g, true).event(f), v = q(f.view).on("mousemove.zoom", E, true).on("mouseup.zoom", F, true), _ = L(f, h2), w = f.clientX, M = f.clientY;
-      zn(f.view), ue(f), y.mouse = [_, this.__zoom.invert(_)], zt(this), y.start();
-      function E(k) {
-        if (xt(k), !y.moved) {
-          var R = k.clientX - w, U = k.clientY - M;
-          y.moved = R * R + U * U > N;
+    function kt(l, ...d) {
+      if (g || !t12.apply(this, arguments)) return;
+      var h2 = l.currentTarget, y = $(this, d, true).event(l), _ = H(l.view).on("mousemove.zoom", A, true).on("mouseup.zoom", X, true), w = U(l, h2), x = l.clientX, M = l.clientY;
+      Gn(l.view), On(l), y.mouse = [w, this.__zoom.invert(w)], At(this), y.start();
+      function A(I) {
+        if (Et(I), !y.moved) {
+          var R = I.clientX - x, Y = I.clientY - M;
+          y.moved = R * R + Y * Y > N;
         }
-        y.event(k).zoom("mouse", n(z(y.that.__zoom, y.mouse[0] = L(k, h2), y.mouse[1]), y.extent, u));
+        y.event(I).zoom("mouse", e(S(y.that.__zoom, y.mouse[0] = U(I, h2), y.mouse[1]), y.extent, u));
       }
-      function F(k) {
-        v.on("mousemove.zoom mouseup.zoom", null), Cn(k.view, y.moved), xt(k), y.event(k).end();
+      function X(I) {
+        _.on("mousemove.zoom mouseup.zoom", null), Un(I.view, y.moved), Et(I), y.event(I).end();
       }
     }
-    function Rt(f, ...g) {
+    function Tt(l, ...d) {
       if (t12.apply(this, arguments)) {
-        var h2 = this.__zoom, y = L(f.changedTouches ? f.changedTouches[0] : f, this), v = h2.invert(y), _ = h2.k * (f.shiftKey ? 0.5 : 2), w = n(z(T(h2, _), y, v), e.apply(this, g), u);
-        xt(f), a > 0 ? q(this).transition().duration(a).call(O, w, y, f) : q(this).call(x.transform, w, y, f);
+        var h2 = this.__zoom, y = U(l.changedTouches ? l.changedTouches[0] : l, this), _ = h2.invert(y), w = h2.k * (l.shiftKey ? 0.5 : 2), x = e(S(T(h2, w), y, _), n.apply(this, d), u);
+        Et(l), a > 0 ? H(this).transition().duration(a).call(O, x, y, l) : H(this).call(v.transform, x, y, l);
       }
     }
-    function Sr(f, ...g) {
+    function Le(l, ...d) {
       if (t12.apply(this, arguments)) {
-        var h2 = f.touches, y = h2.length, v = $(this, g, f.changedTouches.length === y).event(f), _, w, M, E;
-        for (ue(f), w = 0; w < y; ++w) M = h2[w], E = L(M, this), E = [E, this.__zoom.invert(E), M.identifier], v.touch0 ? !v.touch1 && v.touch0[2] !== E[2] && (v.touch1 = E, v.taps = 0) : (v.touch0 = E, _ = true, v.taps = 1 + !!l);
-        l && (l = clearTimeout(l)), _ && (v.taps < 2 && (p = E[0], l = setTimeout(function() {
-          l = null;
-        }, d)), zt(this), v.start());
+        var h2 = l.touches, y = h2.length, _ = $(this, d, l.changedTouches.length === y).event(l), w, x, M, A;
+        for (On(l), x = 0; x < y; ++x) M = h2[x], A = U(M, this), A = [A, this.__zoom.invert(A), M.identifier], _.touch0 ? !_.touch1 && _.touch0[2] !== A[2] && (_.touch1 = A, _.taps = 0) : (_.touch0 = A, w = true, _.taps = 1 + !!f);
+        f && (f = clearTimeout(f)), w && (_.taps < 2 && (p = A[0], f = setTimeout(function() {
+          f = null;
+        }, m)), At(this), _.start());
       }
     }
-    function Tr(f, ...g) {
+    function Ve(l, ...d) {
       if (this.__zooming) {
-        var h2 = $(this, g).event(f), y = f.changedTouches, v = y.length, _, w, M, E;
-        for (xt(f), _ = 0; _ < v; ++_) w = y[_], M = L(w, this), h2.touch0 && h2.touch0[2] === w.identifier ? h2.touch0[0] = M : h2.touch1 && h2.touch1[2] === w.identifier && (h2.touch1[0] = M);
-        if (w = h2.that.__zoom, h2.touch1) {
-          var F = h2.touch0[0], k = h2.touch0[1], R = h2.touch1[0], U = h2.touch1[1], D = (D = R[0] - F[0]) * D + (D = R[1] - F[1]) * D, K = (K = U[0] - k[0]) * K + (K = U[1] - k[1]) * K;
-          w = T(w, Math.sqrt(D / K)), M = [(F[0] + R[0]) / 2, (F[1] + R[1]) / 2], E = [(k[0] + U[0]) / 2, (k[1] + U[1]) / 2];
-        } else if (h2.touch0) M = h2.touch0[0], E = h2.touch0[1];
+        var h2 = $(this, d).event(l), y = l.changedTouches, _ = y.length, w, x, M, A;
+        for (Et(l), w = 0; w < _; ++w) x = y[w], M = U(x, this), h2.touch0 && h2.touch0[2] === x.identifier ? h2.touch0[0] = M : h2.touch1 && h2.touch1[2] === x.identifier && (h2.touch1[0] = M);
+        if (x = h2.that.__zoom, h2.touch1) {
+          var X = h2.touch0[0], I = h2.touch0[1], R = h2.touch1[0], Y = h2.touch1[1], D = (D = R[0] - X[0]) * D + (D = R[1] - X[1]) * D, G = (G = Y[0] - I[0]) * G + (G = Y[1] - I[1]) * G;
+          x = T(x, Math.sqrt(D / G)), M = [(X[0] + R[0]) / 2, (X[1] + R[1]) / 2], A = [(I[0] + Y[0]) / 2, (I[1] + Y[1]) / 2];
+        } else if (h2.touch0) M = h2.touch0[0], A = h2.touch0[1];
         else return;
-        h2.zoom("touch", n(z(w, M, E), h2.extent, u));
+        h2.zoom("touch", e(S(x, M, A), h2.extent, u));
       }
     }
-    function zr(f, ...g) {
+    function Ye(l, ...d) {
       if (this.__zooming) {
-        var h2 = $(this, g).event(f), y = f.changedTouches, v = y.length, _, w;
-        for (ue(f), m && clearTimeout(m), m = setTimeout(function() {
-          m = null;
-        }, d), _ = 0; _ < v; ++_) w = y[_], h2.touch0 && h2.touch0[2] === w.identifier ? delete h2.touch0 : h2.touch1 && h2.touch1[2] === w.identifier && delete h2.touch1;
+        var h2 = $(this, d).event(l), y = l.changedTouches, _ = y.length, w, x;
+        for (On(l), g && clearTimeout(g), g = setTimeout(function() {
+          g = null;
+        }, m), w = 0; w < _; ++w) x = y[w], h2.touch0 && h2.touch0[2] === x.identifier ? delete h2.touch0 : h2.touch1 && h2.touch1[2] === x.identifier && delete h2.touch1;
         if (h2.touch1 && !h2.touch0 && (h2.touch0 = h2.touch1, delete h2.touch1), h2.touch0) h2.touch0[1] = this.__zoom.invert(h2.touch0[0]);
-        else if (h2.end(), h2.taps === 2 && (w = L(w, this), Math.hypot(p[0] - w[0], p[1] - w[1]) < S)) {
-          var M = q(this).on("dblclick.zoom");
+        else if (h2.end(), h2.taps === 2 && (x = U(x, this), Math.hypot(p[0] - x[0], p[1] - x[1]) < k)) {
+          var M = H(this).on("dblclick.zoom");
           M && M.apply(this, arguments);
         }
       }
     }
-    return x.wheelDelta = function(f) {
-      return arguments.length ? (r = typeof f == "function" ? f : Ct(+f), x) : r;
-    }, x.filter = function(f) {
-      return arguments.length ? (t12 = typeof f == "function" ? f : Ct(!!f), x) : t12;
-    }, x.touchable = function(f) {
-      return arguments.length ? (i = typeof f == "function" ? f : Ct(!!f), x) : i;
-    }, x.extent = function(f) {
-      return arguments.length ? (e = typeof f == "function" ? f : Ct([[+f[0][0], +f[0][1]], [+f[1][0], +f[1][1]]]), x) : e;
-    }, x.scaleExtent = function(f) {
-      return arguments.length ? (o[0] = +f[0], o[1] = +f[1], x) : [o[0], o[1]];
-    }, x.translateExtent = function(f) {
-      return arguments.length ? (u[0][0] = +f[0][0], u[1][0] = +f[1][0], u[0][1] = +f[0][1], u[1][1] = +f[1][1], x) : [[u[0][0], u[0][1]], [u[1][0], u[1][1]]];
-    }, x.constrain = function(f) {
-      return arguments.length ? (n = f, x) : n;
-    }, x.duration = function(f) {
-      return arguments.length ? (a = +f, x) : a;
-    }, x.interpolate = function(f) {
-      return arguments.length ? (s2 = f, x) : s2;
-    }, x.on = function() {
-      var f = c.on.apply(c, arguments);
-      return f === c ? x : f;
-    }, x.clickDistance = function(f) {
-      return arguments.length ? (N = (f = +f) * f, x) : Math.sqrt(N);
-    }, x.tapDistance = function(f) {
-      return arguments.length ? (S = +f, x) : S;
-    }, x;
+    return v.wheelDelta = function(l) {
+      return arguments.length ? (r = typeof l == "function" ? l : Wt(+l), v) : r;
+    }, v.filter = function(l) {
+      return arguments.length ? (t12 = typeof l == "function" ? l : Wt(!!l), v) : t12;
+    }, v.touchable = function(l) {
+      return arguments.length ? (i = typeof l == "function" ? l : Wt(!!l), v) : i;
+    }, v.extent = function(l) {
+      return arguments.length ? (n = typeof l == "function" ? l : Wt([[+l[0][0], +l[0][1]], [+l[1][0], +l[1][1]]]), v) : n;
+    }, v.scaleExtent = function(l) {
+      return arguments.length ? (o[0] = +l[0], o[1] = +l[1], v) : [o[0], o[1]];
+    }, v.translateExtent = function(l) {
+      return arguments.length ? (u[0][0] = +l[0][0], u[1][0] = +l[1][0], u[0][1] = +l[0][1], u[1][1] = +l[1][1], v) : [[u[0][0], u[0][1]], [u[1][0], u[1][1]]];
+    }, v.constrain = function(l) {
+      return arguments.length ? (e = l, v) : e;
+    }, v.duration = function(l) {
+      return arguments.length ? (a = +l, v) : a;
+    }, v.interpolate = function(l) {
+      return arguments.length ? (s2 = l, v) : s2;
+    }, v.on = function() {
+      var l = c.on.apply(c, arguments);
+      return l === c ? v : l;
+    }, v.clickDistance = function(l) {
+      return arguments.length ? (N = (l = +l) * l, v) : Math.sqrt(N);
+    }, v.tapDistance = function(l) {
+      return arguments.length ? (k = +l, v) : k;
+    }, v;
   }
 
   // cmd/internal/web/shared/lanes.js
@@ -4479,7 +4495,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     /** seek is called with {step} or {x}: a step, or a position on the axis. explain is called with
         words for a screen reader. */
     constructor(run, { seek, explain }) {
-      Object.assign(this, { run, seek, explain, drawn: [], spots: [], hovered: null, view: yt });
+      Object.assign(this, { run, seek, explain, drawn: [], spots: [], hovered: null, view: Jt });
       const n = run.capitals.length;
       this.row = n <= 6 ? 38 : n <= 10 ? 30 : n <= 16 ? 24 : 20;
       this.picture = h("canvas");
@@ -4530,12 +4546,12 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       );
     }
     listen() {
-      this.zoom = kr().scaleExtent([1, MAX_ZOOM]).filter((e) => !e.button && (e.type !== "wheel" || e.ctrlKey || e.metaKey || e.shiftKey) && !(e.type === "mousedown" && this.onRuler(e))).on("zoom", (e) => {
+      this.zoom = xu().scaleExtent([1, MAX_ZOOM]).filter((e) => !e.button && (e.type !== "wheel" || e.ctrlKey || e.metaKey || e.shiftKey) && !(e.type === "mousedown" && this.onRuler(e))).on("zoom", (e) => {
         this.view = e.transform;
         this.dirty = true;
         this.requestDraw();
       });
-      q(this.area).call(this.zoom).on("dblclick.zoom", null);
+      H(this.area).call(this.zoom).on("dblclick.zoom", null);
       this.area.addEventListener("click", (e) => this.seekTo(e));
       this.area.addEventListener("pointerdown", (e) => {
         if (!this.onRuler(e)) return;
@@ -4657,7 +4673,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     }
     setView(k, x) {
       const low = this.width - this.width * k;
-      q(this.area).call(this.zoom.transform, yt.translate(Math.min(Math.max(x, low), 0), 0).scale(k));
+      H(this.area).call(this.zoom.transform, Jt.translate(Math.min(Math.max(x, low), 0), 0).scale(k));
     }
     zoomBy(f) {
       const k = Math.min(Math.max(this.view.k * f, 1), MAX_ZOOM);
