@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        go: ["1.26", stable]
+        go: ["1.27", stable]
     runs-on: ubuntu-latest
     timeout-minutes: 40
     steps:
@@ -34,7 +34,7 @@ jobs:
         lane: [builds, race, long]
     runs-on: ubuntu-latest
     container:
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
       options: --privileged --init --shm-size 2g # for mounts and network namespaces, detached nodes, and browsers
     timeout-minutes: 70
     env:
@@ -46,7 +46,7 @@ jobs:
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - if: matrix.lane == 'builds'
         uses: actions/cache@v5
         with:
@@ -66,7 +66,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
       - name: The tag is the number that the program prints
         run: |
           make build

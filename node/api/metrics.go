@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"time"
 
-	storemetrics "github.com/armon/go-metrics" // raft-boltdb uses this older version
+	storemetrics "github.com/armon/go-metrics" // for raft-boltdb 2.3.0; 2.3.1 does not build with the go-metrics of raft 1.8
 	storesink "github.com/armon/go-metrics/prometheus"
 	"github.com/hashicorp/go-metrics"
 	raftsink "github.com/hashicorp/go-metrics/prometheus"

@@ -34,7 +34,7 @@ func everyCharacter(t *testing.T) *State {
 	return s
 }
 
-// The hashes are those of release 0.10.0, built with Go 1.26 and with Go 1.27. `make newer-go` runs this, too.
+// The hashes are those of release 0.10.0, built with Go 1.26 and with Go 1.27.
 func TestFrozenHashOfAllPlanes(t *testing.T) {
 	s := everyCharacter(t)
 	const under126 = "ca84c055b31fa85bb94d5efe2daa6679216fc717f3bd2596efd3e3fb938fb460"

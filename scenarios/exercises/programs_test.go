@@ -35,7 +35,7 @@ func TestGoPrograms(t *testing.T) {
 				compiled++
 				dir := t.TempDir()
 				file := strings.TrimSuffix(name, ".txt") // the program's first line tells the student to rename the file like this
-				for name, text := range map[string][]byte{file: text, "go.mod": []byte("module capital\n\ngo 1.26\n")} {
+				for name, text := range map[string][]byte{file: text, "go.mod": []byte("module capital\n\ngo 1.27\n")} {
 					if err := os.WriteFile(filepath.Join(dir, name), text, 0o600); err != nil {
 						t.Fatal(err)
 					}

@@ -247,6 +247,6 @@ func (s *Sheet) hasCellOf(u model.Unread) bool {
 		name, _, _ := strings.Cut(heading, ", at ")
 		return s.Article(u.Term) != nil && s.parts[part{p, name}]
 	}
-	at := strings.LastIndex(heading, ", ")
-	return s.wordRows[heading] || at > 0 && s.wordRows[heading[:at]] && s.parts[part{p, heading[at+2:]}]
+	row, name, found := strings.CutLast(heading, ", ")
+	return s.wordRows[heading] || found && row != "" && s.wordRows[row] && s.parts[part{p, name}]
 }

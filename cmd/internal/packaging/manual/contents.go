@@ -3,7 +3,7 @@ package manual
 import (
 	"errors"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // contentsPage lists the pages in reading order, with a heading and a list for each part.

@@ -8,16 +8,16 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/text"
 )
 
 // firstPage is where a reader begins.
 const firstPage = "README.md"
 
-var markdown = goldmark.New(goldmark.WithExtensions(extension.Table))
+var markdown = parser.New(parser.WithExtensions(extension.NewTableParser()))
 
 // page is one Markdown file. The exported fields are for the layout.
 type page struct {
@@ -53,7 +53,7 @@ func readPages(project fs.FS) (*pageSet, error) {
 				continue
 			}
 			if err := set.read(file, from); err != nil {
-				return nil, fmt.Errorf("%s: the link %s is dead: %w", from.Path, link.Destination, err)
+				return nil, fmt.Errorf("%s: the link %s is dead: %w", from.Path, link.Destination.Value(from.source), err)
 			}
 		}
 	}
@@ -72,7 +72,7 @@ func (s *pageSet) read(file string, linkedBy *page) error {
 func (s *pageSet) add(file string, source []byte, linkedBy *page) *page {
 	name := strings.ReplaceAll(strings.TrimSuffix(file, ".md"), "/", " ")
 	p := &page{Path: file, ID: anchorOf(name), Title: file, source: source, linkedBy: linkedBy, anchors: map[string]string{}}
-	p.tree = markdown.Parser().Parse(text.NewReader(source))
+	p.tree = markdown.Parse(source)
 	p.nameHeadings()
 	s.inOrder = append(s.inOrder, p)
 	s.byPath[file] = p
@@ -94,9 +94,13 @@ func (p *page) nameHeadings() {
 		}
 		seen[plain]++
 		p.anchors[anchor] = p.ID + "--" + anchor
-		h.SetAttributeString("id", []byte(p.anchors[anchor]))
-		h.SetAttributeString("data-terms", []byte(indexTerms[p.Path+"#"+anchor]))
+		h.SetAttribute("id", literal(p.anchors[anchor]))
+		h.SetAttribute("data-terms", literal(indexTerms[p.Path+"#"+anchor]))
 	}
+}
+
+func literal(s string) text.MultiLineValue {
+	return text.NewMultiLineValue(s, text.IdentityDecoder)
 }
 
 var punctuation = regexp.MustCompile(`[^\pL\pN_ -]`)
@@ -107,11 +111,12 @@ func anchorOf(heading string) string {
 }
 
 // target returns the file and the anchor that a link names. The file is "" if it is outside the project.
-func (p *page) target(destination []byte) (file, anchor string) {
-	if strings.Contains(string(destination), ":") {
+func (p *page) target(destination text.SingleLineValue) (file, anchor string) {
+	address := destination.Value(p.source)
+	if strings.Contains(address, ":") {
 		return "", ""
 	}
-	file, anchor, _ = strings.Cut(string(destination), "#")
+	file, anchor, _ = strings.Cut(address, "#")
 	if file == "" {
 		return p.Path, anchor
 	}
@@ -121,8 +126,13 @@ func (p *page) target(destination []byte) (file, anchor string) {
 // words returns the text of a node, without markup.
 func (p *page) words(n ast.Node) string {
 	var b strings.Builder
-	for _, t := range all[*ast.Text](n) {
-		b.Write(t.Value(p.source))
+	for _, part := range all[ast.Node](n) {
+		switch part := part.(type) {
+		case *ast.Text:
+			b.WriteString(part.Value.Value(p.source))
+		case *ast.CodeSpan:
+			b.WriteString(part.Value.Value(p.source))
+		}
 	}
 	return b.String()
 }

@@ -5,13 +5,29 @@ import (
 	"encoding/base64"
 	"fmt"
 	"html/template"
+	"io"
 	"io/fs"
 	"path"
 	"regexp"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/renderer"
+	"github.com/yuin/goldmark/v2/renderer/html"
+	"github.com/yuin/goldmark/v2/text"
 )
+
+var toHTML = html.New(html.WithExtensions(extension.NewTableHTMLRenderer()),
+	html.WithNodeRenderer(ast.KindRawHTML, html.NodeRendererFunc(writeOwnHTML)))
+
+// writeOwnHTML writes the HTML that this package has added to a page, and drops that of the page's source.
+func writeOwnHTML(w io.Writer, source []byte, n ast.Node, entering bool, _ renderer.Context) (_ ast.WalkStatus, err error) {
+	if value := n.(*ast.RawHTML).Value; entering && value.IsOwned() {
+		_, err = value.WriteTo(w, source)
+	}
+	return ast.WalkContinue, err
+}
 
 // render sets the HTML of a page. Its links then lead to places in the one file, which also holds its pictures.
 func (s *pageSet) render(p *page) error {
@@ -30,7 +46,7 @@ func (s *pageSet) render(p *page) error {
 	}
 	p.keepFolds()
 	var out bytes.Buffer
-	if err := markdown.Renderer().Render(&out, p.source, p.tree); err != nil {
+	if err := toHTML.Render(&out, p.source, p.tree); err != nil {
 		return err
 	}
 	p.HTML = template.HTML(scrollable.Replace(out.String()))
@@ -43,10 +59,8 @@ var foldTags = regexp.MustCompile(`^(<details>\s*<summary>[^<>]*</summary>|</det
 // keepFolds lets the tags of folded blocks through. goldmark drops all other HTML.
 func (p *page) keepFolds() {
 	for _, block := range all[*ast.HTMLBlock](p.tree) {
-		if tags := block.Lines().Value(p.source); foldTags.Match(tags) {
-			kept := ast.NewString(tags)
-			kept.SetCode(true)
-			block.Parent().ReplaceChild(block.Parent(), block, kept)
+		if tags := block.Value.Str(p.source); foldTags.MatchString(tags) {
+			block.Parent().ReplaceChild(block, ast.NewRawHTML(literal(tags)))
 		}
 	}
 }
@@ -63,7 +77,7 @@ func (s *pageSet) redirect(from *page, link *ast.Link) error {
 	to := s.byPath[file]
 	if to == nil {
 		if _, err := fs.Stat(s.project, file); err != nil {
-			return fmt.Errorf("the link %s is dead: %w", link.Destination, err)
+			return fmt.Errorf("the link %s is dead: %w", link.Destination.Value(from.source), err)
 		}
 		from.replaceByPath(link, file)
 		return nil
@@ -73,9 +87,9 @@ func (s *pageSet) redirect(from *page, link *ast.Link) error {
 		id = to.anchors[anchor]
 	}
 	if id == "" {
-		return fmt.Errorf("the link %s is dead: that page has no such heading", link.Destination)
+		return fmt.Errorf("the link %s is dead: that page has no such heading", link.Destination.Value(from.source))
 	}
-	link.Destination = []byte("#" + id)
+	link.Destination = text.NewSingleLineValue("#"+id, text.IdentityDecoder)
 	return nil
 }
 
@@ -84,20 +98,18 @@ func (p *page) replaceByPath(link *ast.Link, file string) {
 	parent := link.Parent()
 	wordsArePath := strings.HasSuffix(file, p.words(link))
 	if wordsArePath {
-		parent.ReplaceChild(parent, link, markup("<code>%s</code>", file))
+		parent.ReplaceChild(link, markup("<code>%s</code>", file))
 		return
 	}
 	for link.HasChildren() {
-		parent.InsertBefore(parent, link, link.FirstChild())
+		parent.InsertBefore(link, link.FirstChild())
 	}
-	parent.ReplaceChild(parent, link, markup(" (<code>%s</code>)", file))
+	parent.ReplaceChild(link, markup(" (<code>%s</code>)", file))
 }
 
 // markup returns HTML with a text in it, as a node that is written as it is.
-func markup(format, text string) ast.Node {
-	n := ast.NewString(fmt.Appendf(nil, format, template.HTMLEscapeString(text)))
-	n.SetCode(true)
-	return n
+func markup(format, words string) ast.Node {
+	return ast.NewRawHTML(literal(fmt.Sprintf(format, template.HTMLEscapeString(words))))
 }
 
 // pictureTypes has the media type of each kind of picture, by the ending of its file.
@@ -109,7 +121,7 @@ func (s *pageSet) embed(p *page, picture *ast.Image) error {
 	file, _ := p.target(picture.Destination)
 	mediaType := pictureTypes[path.Ext(file)]
 	if mediaType == "" {
-		return fmt.Errorf("the picture %s must be a PNG or SVG file of the project", picture.Destination)
+		return fmt.Errorf("the picture %s must be a PNG or SVG file of the project", picture.Destination.Value(p.source))
 	}
 	content, err := fs.ReadFile(s.project, file)
 	if err != nil {
@@ -117,6 +129,6 @@ func (s *pageSet) embed(p *page, picture *ast.Image) error {
 	}
 	address := "data:" + mediaType + ";base64," + base64.StdEncoding.EncodeToString(content)
 	parent := picture.Parent()
-	parent.ReplaceChild(parent, picture, markup(`<img src="`+address+`" alt="%s">`, p.words(picture)))
+	parent.ReplaceChild(picture, markup(`<img src="`+address+`" alt="%s">`, p.words(picture)))
 	return nil
 }

@@ -76,7 +76,7 @@ func TestOnlyDocumentedGoNamesMustStay(t *testing.T) {
 	for removed, breaks := range map[string]bool{"InReadme": true, "Linked": true, "OnPage": true, "Undocumented": false} {
 		checkout := t.TempDir()
 		check(t, os.CopyFS(checkout, fstest.MapFS{
-			"go.mod":     {Data: []byte("module " + module + "\ngo 1.26\n")},
+			"go.mod":     {Data: []byte("module " + module + "\ngo 1.27\n")},
 			"sim/sim.go": {Data: []byte(strings.Replace(names, removed, "Renamed", 1))},
 		}))
 		err := compile(t, files, checkout)
