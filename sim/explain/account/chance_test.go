@@ -195,7 +195,7 @@ func playDirect(t *testing.T, text string) *sim.Report {
 
 func TestPerhapsExactlyIfAnAnswerWithoutAChanceCouldHaveMattered(t *testing.T) {
 	counts := map[bool]int{}
-	for _, seed := range depth.Seeds(uint64(300), 100, 244) {
+	for _, seed := range depth.Seeds(uint64(300), 100, 195, 244, 995, 1577, 2285, 2543) {
 		x := newAmendedTalks(seed)
 		played, faultless := playText(t, x.withFaults()), playDirect(t, x.text)
 		for _, p := range account.Of(played) {

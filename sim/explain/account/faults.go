@@ -152,7 +152,8 @@ func (b *Book) hinder(a *Answer, plan string, s *stage) {
 	}
 	a.Fault = b.machines.lostAnswer(a.Capital, plan, s, b.now)
 	hasSpoken := a.IsMove() || a.HeldBack != nil || a.Away != ""
-	if !hasSpoken {
+	hasOnlyOldVeto := a.IsMove() && a.Entry != nil && s.moves[a.Capital] == nil // a fault can have kept it from being cleared
+	if !hasSpoken || hasOnlyOldVeto {
 		a.noChance = b.machines.noChance(a.Capital, plan, s, last)
 	}
 	if a.Fault == nil && !hasSpoken {
