@@ -83,6 +83,12 @@ script:
 			"  - {at: 1min, amend: truce, set: {line: ridge}, by: cape}\n"
 	}
 	c.Text = w.filled(nil, 10*terms.Day)
+	s, err := scenarios.Parse("talks.yaml", []byte(c.Text))
+	check(t, err)
+	onNodes := func(s *model.Scenario) (*sim.Report, error) { return sim.PlayVariant(t.Context(), s, sim.Options{}) }
+	if sim.CheckVetoes(t.Context(), s, onNodes) != nil { // a sweep refuses a file whose refused veto misleads
+		return newRandomSweep(t, r)
+	}
 	w.Sweep = sweepWith(t, c)
 	return w
 }
