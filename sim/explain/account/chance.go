@@ -150,7 +150,9 @@ func (b *Book) couldTurnFaultless(v *terms.PlanView, s Stage, isUnknown func(Ans
 	if !failedAtDeadline || v.Opened == v.DecidedAt || !slices.ContainsFunc(record, isVeto) {
 		return b.couldTurn(v, s, isUnknown)
 	}
-	isEnd := func(e terms.Event) bool { return e.Kind == terms.EventDecided && e.Plan == v.ID && e.Time == v.DecidedAt }
+	isEnd := func(e terms.Event) bool {
+		return e.Kind == terms.EventDecided && e.Plan == v.ID && e.Time == v.DecidedAt
+	}
 	end := slices.IndexFunc(record, func(e terms.Entry) bool { return slices.ContainsFunc(e.Result.Events, isEnd) })
 	if end < 1 {
 		return b.couldTurn(v, s, isUnknown)
