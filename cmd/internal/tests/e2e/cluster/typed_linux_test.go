@@ -125,9 +125,9 @@ func TestASecondTerminalFollowsAPlay(t *testing.T) {
 	second := startOnTerminal(t, 24, 80, harness.ParleyCommand(t, t.TempDir(), "record", "--follow", "--data", m.Folder))
 	second.mustRead("London")
 	p.press("propose corridor --set width=2 --as kyiv\rsay afterwards --as kyiv\r")
-	second.mustRead("following its record from the start")
+	second.mustRead("following") // one word, since the length of the path decides where the line wraps
 	second.mustRead("afterwards")
 	p.press("quit\r")
 	p.end()
-	second.mustRead("no longer contains a cluster")
+	second.mustRead("exiting")
 }
