@@ -141,6 +141,16 @@ func small(teach string) fs.FS {
 	}
 }
 
+func TestOnlyFoldsKeepTheirHTML(t *testing.T) {
+	const page = "# Teach\n\nA <blink>word</blink>.\n\n<marquee>\n\n<details><summary>Answer</summary>\n\nYes.\n\n</details>\n"
+	manual := string(build(t, small(page)))
+	for tag, want := range map[string]bool{"<blink>": false, "<marquee>": false, "<summary>Answer</summary>": true} {
+		if got := strings.Contains(manual, tag); got != want {
+			t.Errorf("the manual has %s: %t, want %t", tag, got, want)
+		}
+	}
+}
+
 func TestLinksAndContents(t *testing.T) {
 	page := string(build(t, small("[keys](../node/KEYS.md), [up](../node/RUN.md#the-up-command), [the *code*](../node/doc.go), [doc.go](../node/doc.go)")))
 	for _, want := range []string{
