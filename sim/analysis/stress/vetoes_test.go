@@ -17,3 +17,16 @@ script: [{propose: truce, terms: {zone: wide}, by: a}, {veto: truce, by: b}]
 		t.Errorf("got the error %v", err)
 	}
 }
+
+func TestAnErrorNamesTheFile(t *testing.T) {
+	const text = "format: 2\ncapitals: [a, b, c]\nscript: [{propose: truce, terms: {zone: wide}, by: d}]\n"
+	for want, o := range map[string]stress.Options{
+		"scenario.yaml:3:": {},
+		"talks.yaml:3:":    {ID: "talks"},
+		"mine.yml:3:":      {ID: "talks", File: "mine.yml"},
+	} {
+		if _, err := stress.Test(t.Context(), []byte(text), o); err == nil || !strings.HasPrefix(err.Error(), want) {
+			t.Errorf("got the error %v, want it to begin with %s", err, want)
+		}
+	}
+}
