@@ -14,7 +14,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 )
 
-// This file finds the expulsions that a cut-off node has missed, for parley status.
+// This file finds the expulsions that the running nodes have missed, for parley status and parley restart.
 
 // MembersStatus is like [host.Client.Status], but also marks the nodes that do not know of their expulsion.
 // It has an expelled node's plans only if --at names that node. The notes stand before the plans.
@@ -49,6 +49,12 @@ func (s *Session) MembersStatus(ctx context.Context) (st *host.ConferenceStatus,
 	own := s.Command("status", append([]string{"--local"}, advice.Flag("at", st.ReadAt)...)...)
 	st.ReadAt, st.Consistency, st.Plans, st.Pledges = "", "", nil, nil
 	return st, notes + "To read the expelled node's old record, run " + own + ".\n"
+}
+
+// DownMembers returns the members whose nodes are down. If no node runs, only the disks show who was expelled.
+func (s *Session) DownMembers(st *host.ConferenceStatus) []string {
+	missed, _ := s.missedExpulsions(st)
+	return console.Those(st.Network.Down, func(id string) bool { return missed[id] == "" })
 }
 
 func isExpelled(st *host.ConferenceStatus, id string) bool {
@@ -122,7 +128,7 @@ func (s *Session) stoppedAhead(st *host.ConferenceStatus) (ahead []*host.Config)
 	if applied > 0 {
 		return ahead
 	}
-	// No node has answered, so only a note is at stake. Raft's configuration shows whether anybody has left.
+	// No node has answered, so only the list of members is at stake. Raft's configuration shows whether anybody has left.
 	members := storedMembers(ahead)
 	ids := console.NamesOf(members, func(x terms.Capital) string { return x.ID })
 	if !slices.ContainsFunc(st.Capitals, func(x host.Machine) bool { return !slices.Contains(ids, x.ID) }) {

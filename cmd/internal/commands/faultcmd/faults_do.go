@@ -63,7 +63,7 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 	st := s.Status(ctx, nil, node.Local)
 	ids := f.Capitals
 	if len(ids) == 0 {
-		ids = st.Network.Down
+		ids = s.DownMembers(st)
 	}
 	ids = slices.Concat(ids, console.Those(rebuilt, func(id string) bool { return !slices.Contains(ids, id) }))
 	var configs []*host.Config

@@ -112,6 +112,17 @@ func TestReleasedCommandLinesKeepTheVoters(t *testing.T) {
 	m.Want(0, "say back --as minsk")
 }
 
+func TestARestartOfAStoppedClusterLeavesOutTheExpelled(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	m := upWith(t, "ash birch cedar dale")
+	m.Want(0, "expel dale --as all")
+	m.Eventually(0, "status", "2 of 3 voting nodes")
+	inOwnProcess(m, 0, "down")
+	harness.WantText(t, inOwnProcess(m, 0, "restart"), "Restarted: ash, birch and cedar.")
+	harness.WantText(t, inOwnProcess(m, 0, "restart", "dale"), "Restarted: dale.")
+}
+
 func TestOnlyAShortAdmissionStartsItsNode(t *testing.T) {
 	skipIfShort(t)
 	t.Parallel()
