@@ -59,10 +59,9 @@ func (m *machines) struckAtClose(capital, plan string, s *stage) *Hindrance {
 }
 
 func endsAtDeadline(end *terms.Event) bool {
+	isDeadline := func(r terms.Reason) bool { return r.Facts != nil && r.Facts.Closed == terms.ClosedByWindow }
 	return end.Detail == string(terms.ClosedByWindow) || slices.ContainsFunc(end.Reasons, isDeadline)
 }
-
-func isDeadline(r terms.Reason) bool { return r.Facts != nil && r.Facts.Closed == terms.ClosedByWindow }
 
 // isGiven reports whether a party has answered this version in this stage, even if too late or in vain.
 // A veto that still stands is such an answer. An answer to an earlier version, or in another stage, is not.
@@ -139,31 +138,6 @@ func (b *Book) missedChances(p *Plan) (all []Hindrance) {
 		}
 	}
 	return all
-}
-
-// couldTurnFaultless is [Book.couldTurn] for a vote of the run without faults. After a veto, enough consents
-// need not pass a stage at its deadline, because the vetoer must be heard. So a replay with the consents decides.
-func (b *Book) couldTurnFaultless(v *terms.PlanView, s Stage, isUnknown func(Answer) bool) bool {
-	record := b.machines.run.Faultless().Record
-	isVeto := func(e terms.Entry) bool { return e.Move.Verb == terms.VerbVeto && e.Move.Plan == v.ID }
-	failedAtDeadline := IsFailure(v.Outcome) && slices.ContainsFunc(v.Because, isDeadline)
-	if !failedAtDeadline || v.Opened == v.DecidedAt || !slices.ContainsFunc(record, isVeto) {
-		return b.couldTurn(v, s, isUnknown)
-	}
-	isEnd := func(e terms.Event) bool {
-		return e.Kind == terms.EventDecided && e.Plan == v.ID && e.Time == v.DecidedAt
-	}
-	end := slices.IndexFunc(record, func(e terms.Entry) bool { return slices.ContainsFunc(e.Result.Events, isEnd) })
-	if end < 1 {
-		return b.couldTurn(v, s, isUnknown)
-	}
-	changed := slices.Clone(record[:end])
-	for _, capital := range Who(s.Answers, isUnknown) {
-		changed = append(changed, terms.Entry{Move: terms.Move{Conference: b.charter.Conference, Capital: capital,
-			Verb: terms.VerbConsent, Plan: v.ID, Version: v.Version, Time: record[end-1].Move.Time}})
-	}
-	after, _ := StateWithout(b.charter, changed, func(*terms.Entry) bool { return false }, record[end].Move.Time).Plan(v.ID)
-	return !IsFailure(after.Outcome) || after.Stage != v.Stage
 }
 
 // NoChance returns the hindrance of a capital whose node was down when the vote closed, or never heard of the vote.

@@ -214,3 +214,59 @@ func TestPerhapsExactlyIfAnAnswerWithoutAChanceCouldHaveMattered(t *testing.T) {
 		t.Errorf("too few cases of one kind: %v", counts)
 	}
 }
+
+// In each story, e has no chance to vote, and d has vetoed an earlier text. The oracle gives e a consent.
+func TestPerhapsIfOtherMovesDependOnAMissedAnswer(t *testing.T) {
+	const talks = `format: 2
+capitals: [a, b, c, d, e]
+horizon: 12d
+procedure: {rule: {yes: %d}, veto: [d], window: 40h, decides: %s, on_amendment: stay}
+plans: {aid: {terms: {guards: 5}}, truce: {terms: {zone: 20}%s}}
+script:
+  - {at: 0h, propose: aid, by: a}
+  - {at: 0h, propose: truce, by: a}
+  - {at: 2h, veto: truce, by: d, citing: zone}
+  - {at: 10h, amend: truce, by: b, set: {zone: 19}}
+  - {at: 12h, consent: truce, by: a}
+`
+	const (
+		atDeadline = "fails-at-deadline"
+		follows    = "{when: {consented: [e], to: truce}, consent: truce, by: d}"
+		onlyWithE  = "{at: 12h, consent: truce, by: d, if: {consented: [e]}}"
+	)
+	takesBack := []string{"{at: 12h, consent: truce, by: d}",
+		"{at: 20h, consent: truce, by: d, if: {pledged: guards, by: [a]}}", "{at: 22h, consent: truce, by: c}"}
+	for name, x := range map[string]struct {
+		needs         int
+		decides, link string
+		steps         []string
+		isDoubtful    bool
+	}{
+		"the vetoer is silent":      {3, atDeadline, "", nil, false},
+		"the plan is linked":        {3, atDeadline, ", requires: aid", nil, false},
+		"a call":                    {3, atDeadline, "", []string{"{at: 30h, call: truce, by: a}"}, false},
+		"the vetoer follows":        {3, atDeadline, "", []string{follows}, true},
+		"the vetoer counts":         {3, atDeadline, "", []string{"{when: {recorded: consent, plan: truce, times: 2}, consent: truce, by: d}"}, true},
+		"a reaction that ran":       {3, atDeadline, "", []string{"{when: {recorded: amend}, abstain: truce, by: c}"}, false},
+		"a consent is taken back":   {4, "when-won", "", takesBack, true},
+		"a needed voter follows":    {4, atDeadline, "", []string{follows}, true},
+		"it follows the move":       {4, atDeadline, "", []string{"{when: {recorded: consent, by: e}, consent: truce, by: d}"}, true},
+		"it follows either":         {4, atDeadline, "", []string{"{when: {any: [{recorded: veto, by: c}, {consented: [e], to: truce}]}, consent: truce, by: d}"}, true},
+		"it follows somebody else":  {4, atDeadline, "", []string{"{when: {consented: [c], to: truce}, consent: truce, by: d}"}, false},
+		"a condition would be met":  {4, atDeadline, "", []string{onlyWithE}, true},
+		"a condition is not enough": {5, atDeadline, "", []string{onlyWithE}, false},
+	} {
+		text := fmt.Sprintf(talks, x.needs, x.decides, x.link)
+		for _, step := range x.steps {
+			text += "  - " + step + "\n"
+		}
+		withConsent := playDirect(t, text+"  - {at: 13h, consent: truce, by: e}\n")
+		if passes := withConsent.Plans[1].Outcome == terms.Adopted; passes != x.isDoubtful {
+			t.Fatalf("%s: with the consent, the plan is %s", name, withConsent.Plans[1].Outcome)
+		}
+		p := account.Of(playText(t, text+"  - {at: 5h, crash: e, for: 200h}\n"))[1]
+		if got := p.Cause == account.MaybeFault; got != x.isDoubtful {
+			t.Errorf("%s: the plan is decided by %s", name, p.Cause)
+		}
+	}
+}
