@@ -254,6 +254,7 @@ script:
 		"it follows either":         {4, atDeadline, "", []string{"{when: {any: [{recorded: veto, by: c}, {consented: [e], to: truce}]}, consent: truce, by: d}"}, true},
 		"it follows somebody else":  {4, atDeadline, "", []string{"{when: {consented: [c], to: truce}, consent: truce, by: d}"}, false},
 		"a condition would be met":  {4, atDeadline, "", []string{onlyWithE}, true},
+		"it also names a plan":      {4, atDeadline, "", []string{"{at: 12h, consent: truce, by: d, if: {all: [{consented: [e]}, {consented: [a], to: aid}]}}"}, true},
 		"a condition is not enough": {5, atDeadline, "", []string{onlyWithE}, false},
 	} {
 		text := fmt.Sprintf(talks, x.needs, x.decides, x.link)

@@ -100,18 +100,42 @@ func withConsents(r *sim.Report, v *terms.PlanView, capitals []string) terms.Pla
 	return after
 }
 
-// entriesFor returns the entries that a replay of one plan needs. The moves on other plans would make the time for all
-// replays grow with the cube of their number, so they stay only if the plan is linked to another.
+// entriesFor returns the entries that a replay of one plan needs. With the moves on all other plans, the time for
+// all replays would grow with the cube of their number.
 func entriesFor(r *sim.Report, plan string) (needed []terms.Entry) {
-	p := r.Scenario.Plan(plan)
-	isOther := func(id string) bool { return id != plan }
-	isLinked := p == nil || slices.ContainsFunc(p.Draft.Plans(nil), isOther) || len(r.Scenario.Rivals(plan)) > 0
+	linked := linkedPlans(r, plan)
 	isOfPlan := func(e terms.Event) bool { return e.Plan == plan }
 	for i := range r.Record {
 		e := &r.Record[i]
-		if isLinked || e.Move.Plan == plan || e.Move.Plan == "" || slices.ContainsFunc(e.Result.Events, isOfPlan) {
+		if e.Move.Plan == "" || linked[e.Move.Plan] || slices.ContainsFunc(e.Result.Events, isOfPlan) {
 			needed = append(needed, *e)
 		}
 	}
 	return needed
+}
+
+// linkedPlans returns a plan, and all plans that it depends on through the moves in a run's record.
+func linkedPlans(r *sim.Report, plan string) map[string]bool {
+	links := map[string][]string{}
+	for i := range r.Record {
+		m := &r.Record[i].Move
+		if m.If != nil {
+			links[m.Plan] = append(links[m.Plan], terms.PlansIn(r.Scenario.PlanOfStep, *m.If)...)
+		}
+		if m.Draft == nil {
+			continue
+		}
+		links[m.Plan] = append(links[m.Plan], m.Draft.Plans(r.Scenario.PlanOfStep)...)
+		for _, other := range slices.Concat(m.Draft.RivalOf, m.Draft.Replaces) { // this plan can end the other
+			links[other] = append(links[other], m.Plan)
+		}
+	}
+	linked := map[string]bool{}
+	for queue := []string{plan}; len(queue) > 0; queue = queue[1:] {
+		if id := queue[0]; !linked[id] {
+			linked[id] = true
+			queue = append(queue, links[id]...)
+		}
+	}
+	return linked
 }
