@@ -74,7 +74,7 @@ func (r drafter) draft() *terms.Draft {
 	return &terms.Draft{Title: "Truce", Procedure: "p", Terms: []terms.Setting{{Term: "t", Value: r.value()}},
 		Starts: r.moment(), Requires: r.conditions(3), Steps: []terms.Step{step},
 		Lasts: r.span(), LastsTerm: anyOf(r, "", "t"), LongestOf: []terms.Lifetime{lifetime}, Notice: r.span(),
-		ExtendedBy: r.body(terms.SilenceConsent), VerifiedBy: r.body(""), Replaces: []string{"q", "r"},
+		ExtendedBy: r.body(terms.SilenceConsent), VerifiedBy: r.body(""), Replaces: []string{"q", "r"}, RivalOf: []string{"u", "v"},
 		ExcludesAfter: 2, ExcludesWithin: r.span(), CollapsesAfter: 3, CollapsesWithin: r.span()}
 }
 

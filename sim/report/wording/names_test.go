@@ -2,6 +2,7 @@ package wording_test
 
 import (
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -121,11 +122,12 @@ func TestRenamingIDsChangesNoEnding(t *testing.T) {
 }
 
 func TestReorderingCapitalsChangesNoName(t *testing.T) {
+	label := regexp.MustCompile(`^(Veto|Why|Cause) `) // only the first line of a list has it
 	// sortedWords sorts the words of each line, and the lines: who is named counts, not in which order.
 	sortedWords := func(s *model.Scenario) string {
 		var lines []string
 		for line := range strings.Lines(reporttest.Unwrapped(t, reporttest.Play(t, s))) {
-			words := strings.FieldsFunc(strings.TrimPrefix(line, "Veto "), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+			words := strings.FieldsFunc(label.ReplaceAllString(line, ""), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 			slices.Sort(words)
 			lines = append(lines, strings.Join(words, " "))
 		}
