@@ -79,6 +79,21 @@ func newAmendedTalks(seed uint64) (x amendedTalks) {
 	return x
 }
 
+// withDependentMoves adds a conditional consent or a reaction to each plan.
+func (x amendedTalks) withDependentMoves(seed uint64) amendedTalks {
+	r := rand.New(rand.NewPCG(seed, 1))
+	for _, plan := range []string{"truce", "border"} {
+		by, other := []string{"b", "c"}[r.IntN(2)], []string{"d", "e"}[r.IntN(2)]
+		steps := []string{
+			fmt.Sprintf("at: %dh, if: {consented: [%s]}", 24+2*r.IntN(4), other),
+			fmt.Sprintf("when: {consented: [%s], to: %s}", other, plan),
+			fmt.Sprintf("when: {recorded: consent, plan: %s, times: %d}", plan, 3+r.IntN(6)),
+		}
+		x.text += fmt.Sprintf("  - {%s, consent: %s, by: %s}\n", steps[r.IntN(len(steps))], plan, by)
+	}
+	return x
+}
+
 func (x amendedTalks) withFaults() string {
 	text := x.text
 	for _, f := range x.faults {
@@ -215,6 +230,26 @@ func TestPerhapsExactlyIfAnAnswerWithoutAChanceCouldHaveMattered(t *testing.T) {
 	}
 }
 
+func TestNoDefiniteVerdictIfADependentMoveCouldHaveMattered(t *testing.T) {
+	doubts := 0
+	for _, seed := range depth.Seeds(uint64(300)) {
+		x := newAmendedTalks(seed).withDependentMoves(seed)
+		played, faultless := playText(t, x.withFaults()), playDirect(t, x.text)
+		for i, p := range account.Of(played) {
+			if p.Cause == account.Fault || !x.couldDiffer(t, played, faultless, i) {
+				continue
+			}
+			doubts++
+			if p.Cause != account.MaybeFault {
+				t.Errorf("seed %d: %s is decided by %s, but the oracle says perhaps:\n%s", seed, p.View.ID, p.Cause, x.withFaults())
+			}
+		}
+	}
+	if doubts < depth.Floor(50) {
+		t.Errorf("only %d plans are in doubt", doubts)
+	}
+}
+
 // In each story, e has no chance to vote, and d has vetoed an earlier text. The oracle gives e a consent.
 func TestPerhapsIfOtherMovesDependOnAMissedAnswer(t *testing.T) {
 	const talks = `format: 2
@@ -230,9 +265,12 @@ script:
   - {at: 12h, consent: truce, by: a}
 `
 	const (
-		atDeadline = "fails-at-deadline"
-		follows    = "{when: {consented: [e], to: truce}, consent: truce, by: d}"
-		onlyWithE  = "{at: 12h, consent: truce, by: d, if: {consented: [e]}}"
+		atDeadline     = "fails-at-deadline"
+		follows        = "{when: {consented: [e], to: truce}, consent: truce, by: d}"
+		counts         = "{when: {recorded: consent, plan: truce, times: 2}, consent: truce, by: d}"
+		followsWithAid = "{when: {all: [{consented: [e], to: truce}, {consented: [a], to: aid}]}, consent: truce, by: d}"
+		onlyWithAid    = "{at: 12h, consent: truce, by: d, if: {all: [{consented: [e]}, {consented: [a], to: aid}]}}"
+		onlyWithE      = "{at: 12h, consent: truce, by: d, if: {consented: [e]}}"
 	)
 	takesBack := []string{"{at: 12h, consent: truce, by: d}",
 		"{at: 20h, consent: truce, by: d, if: {pledged: guards, by: [a]}}", "{at: 22h, consent: truce, by: c}"}
@@ -246,15 +284,17 @@ script:
 		"the plan is linked":        {3, atDeadline, ", requires: aid", nil, false},
 		"a call":                    {3, atDeadline, "", []string{"{at: 30h, call: truce, by: a}"}, false},
 		"the vetoer follows":        {3, atDeadline, "", []string{follows}, true},
-		"the vetoer counts":         {3, atDeadline, "", []string{"{when: {recorded: consent, plan: truce, times: 2}, consent: truce, by: d}"}, true},
+		"the vetoer counts":         {3, atDeadline, "", []string{counts}, true},
 		"a reaction that ran":       {3, atDeadline, "", []string{"{when: {recorded: amend}, abstain: truce, by: c}"}, false},
 		"a consent is taken back":   {4, "when-won", "", takesBack, true},
 		"a needed voter follows":    {4, atDeadline, "", []string{follows}, true},
 		"it follows the move":       {4, atDeadline, "", []string{"{when: {recorded: consent, by: e}, consent: truce, by: d}"}, true},
-		"it follows either":         {4, atDeadline, "", []string{"{when: {any: [{recorded: veto, by: c}, {consented: [e], to: truce}]}, consent: truce, by: d}"}, true},
+		"a needed voter counts":     {4, atDeadline, "", []string{counts}, true},
+		"it is not enough":          {5, atDeadline, "", []string{follows}, false},
+		"it waits for a plan":       {4, atDeadline, "", []string{followsWithAid}, true},
 		"it follows somebody else":  {4, atDeadline, "", []string{"{when: {consented: [c], to: truce}, consent: truce, by: d}"}, false},
 		"a condition would be met":  {4, atDeadline, "", []string{onlyWithE}, true},
-		"it also names a plan":      {4, atDeadline, "", []string{"{at: 12h, consent: truce, by: d, if: {all: [{consented: [e]}, {consented: [a], to: aid}]}}"}, true},
+		"it also names a plan":      {4, atDeadline, "", []string{onlyWithAid}, true},
 		"a condition is not enough": {5, atDeadline, "", []string{onlyWithE}, false},
 	} {
 		text := fmt.Sprintf(talks, x.needs, x.decides, x.link)

@@ -1,141 +1,119 @@
 package account
 
 import (
+	"context"
+	"fmt"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/explain/replay"
 )
 
 // This file says whether the answers that a fault has kept unknown could have turned a vote of the run without faults.
 
-// couldTurnFaultless is [Book.couldTurn] with what the count alone does not show: other moves can wait for an
-// unknown answer, and enough consents do not pass a stage while a vetoer is unheard.
+// couldTurnFaultless is [Book.couldTurn] for such a vote. If counting is not enough, it plays the script with the answers.
 func (b *Book) couldTurnFaultless(v *terms.PlanView, s Stage, isUnknown func(Answer) bool) bool {
-	r := b.machines.run
-	ideal, unknown := r.Faultless(), Who(s.Answers, isUnknown)
-	reactions := idleReactions(ideal, v.ID)
-	if slices.ContainsFunc(reactions, func(x model.Step) bool { return waitsForAny(x, unknown) }) {
-		return true
+	r, byCount := b.machines.run, b.couldTurn(v, s, isUnknown)
+	if isCountEnough(r.Faultless().Scenario, v.ID) {
+		return byCount
 	}
-	if b.couldTurn(v, s, isUnknown) {
-		return len(reactions) > 0 || !r.lacksVetoer(v, s, unknown) // a replay of the record triggers no reaction
+	unknown := Who(s.Answers, isUnknown)
+	key := fmt.Sprintln(v.ID, s.Name, unknown)
+	if known, has := r.turns.Load(key); has {
+		return known.(bool)
 	}
-	isConditional := func(a Answer) bool { return a.Is == OnCondition }
-	if !IsFailure(v.Outcome) || !slices.ContainsFunc(s.Answers, isConditional) {
-		return false
+	turns := func(verb terms.Verb) bool {
+		after, isAnswered := r.withAnswers(v.ID, s.Name, verb, unknown)
+		if !isAnswered {
+			return byCount && verb == terms.VerbConsent
+		}
+		return isTurned(v, after)
 	}
-	return !failsAlike(v, withConsents(ideal, v, unknown))
+	could := slices.ContainsFunc([]terms.Verb{terms.VerbConsent, terms.VerbObject, terms.VerbVeto}, turns)
+	r.turns.Store(key, could)
+	return could
 }
 
-// lacksVetoer reports whether a failed vote would lapse even with more consents, since a vetoer gives no answer at all.
-func (r *Run) lacksVetoer(v *terms.PlanView, s Stage, consenting []string) bool {
+// isCountEnough is false if a move on a plan can wait for an answer, or if a vetoer may have to be heard.
+func isCountEnough(s *model.Scenario, plan string) bool {
+	return !slices.ContainsFunc(s.Script, func(x model.Step) bool {
+		isOfPlan := x.Move != nil && x.Move.Plan == plan
+		return isOfPlan && (x.When != nil || x.Move.If != nil || x.Move.Verb == terms.VerbVeto)
+	})
+}
+
+// isTurned reports whether a failed plan gets further in a replay, or an adopted text is no longer adopted.
+func isTurned(v, after *terms.PlanView) bool {
+	if v.Outcome == terms.Adopted {
+		return after.Outcome != terms.Adopted || after.Version != v.Version
+	}
+	return !IsFailure(after.Outcome) || after.Stage != v.Stage
+}
+
+// withAnswers plays a plan without faults, and with the answers of some capitals just after its last vote in a stage
+// has opened. isAnswered is false if the rules took none of them, for example because the vote closed at once.
+func (r *Run) withAnswers(plan, stage string, verb terms.Verb, capitals []string) (after *terms.PlanView, isAnswered bool) {
 	ideal := r.Faultless()
-	isVeto := func(e terms.Entry) bool { return e.Move.Verb == terms.VerbVeto && e.Move.Plan == v.ID }
-	if !IsFailure(v.Outcome) || !slices.ContainsFunc(ideal.Record, isVeto) {
-		return false
+	variant := onlyLinked(*ideal.Scenario, plan)
+	at := lastOpening(ideal, plan, stage).Sub(variant.Start) + 1 // one second later
+	added := model.Step{At: &model.Span{Min: at, Max: at}, By: capitals, Move: &terms.Move{Verb: verb, Plan: plan}, NoWait: true}
+	variant.Script = append(variant.Script, added)
+	played, err := replay.Faultless(context.Background(), variant, r.report)
+	if err != nil {
+		return nil, false
 	}
-	after := withConsents(ideal, v, consenting)
-	silent := Who(s.Answers, func(a Answer) bool { return !a.IsMove() && r.isScripted(a.Capital) })
-	awaitsSilent := func(x terms.Reason) bool { return x.Kind == terms.ReasonUnheard && overlap(x.Capitals, silent) }
-	return failsAlike(v, after) && slices.ContainsFunc(after.Because, awaitsSilent)
+	isAdded := func(e terms.Entry) bool {
+		isAnswer := e.Move.Plan == plan && e.Move.Verb == verb && slices.Contains(capitals, e.Move.Capital)
+		return isAnswer && e.Move.Time == variant.Start.Add(at) && !e.Result.Refused
+	}
+	return planIn(played, plan), slices.ContainsFunc(played.Record, isAdded)
 }
 
-func failsAlike(v *terms.PlanView, other terms.PlanView) bool {
-	return IsFailure(other.Outcome) && other.Version == v.Version && other.Stage == v.Stage
-}
-
-func overlap(a, b []string) bool {
-	return slices.ContainsFunc(a, func(id string) bool { return slices.Contains(b, id) })
-}
-
-// idleReactions returns the moves on a plan whose "when" never came true in a run.
-func idleReactions(r *sim.Report, plan string) (idle []model.Step) {
-	for i := range r.Scenario.Script {
-		x := &r.Scenario.Script[i]
-		isReaction := x.When != nil && x.Move != nil && x.Move.Plan == plan
-		isOfStep := func(it sim.Item) bool { return it.Move != nil && it.Move.Pos == x.Pos }
-		if isReaction && !slices.ContainsFunc(r.Timeline, isOfStep) {
-			idle = append(idle, *x)
-		}
-	}
-	return idle
-}
-
-// waitsForAny reports whether the "when" of a step names the consent, or another move, of one of some capitals.
-func waitsForAny(x model.Step, capitals []string) bool {
-	var named []string
-	addConsents := func(c *terms.Condition) { named = append(named, c.Consented...) }
-	x.When.Walk(addConsents)
-	for _, part := range x.Trigger.Leaves() {
-		named = append(named, part.By...)
-		if part.Condition != nil {
-			part.Condition.Walk(addConsents)
-		}
-	}
-	return overlap(named, capitals)
-}
-
-// withConsents replays a run's record with more consents at the start of a plan's last vote, and returns that plan.
-func withConsents(r *sim.Report, v *terms.PlanView, capitals []string) terms.PlanView {
-	own := entriesFor(r, v.ID)
-	opens := func(e terms.Event) bool {
-		return e.Plan == v.ID && (e.Kind == terms.EventStageOpened || e.Kind == terms.EventVersion)
-	}
-	var next int
-	var opened terms.Instant
-	for i := range own {
-		if slices.ContainsFunc(own[i].Result.Events, opens) {
-			next, opened = i+1, own[i].Move.Time
-		}
-	}
-	charter := &r.Scenario.Charter
-	for _, capital := range capitals {
-		consent := terms.Move{Conference: charter.Conference, Capital: capital, Verb: terms.VerbConsent,
-			Plan: v.ID, Version: v.Version, Time: opened}
-		own = slices.Insert(own, next, terms.Entry{Move: consent})
-	}
-	after, _ := StateWithout(charter, own, func(*terms.Entry) bool { return false }, r.EndedAt).Plan(v.ID)
-	return after
-}
-
-// entriesFor returns the entries that a replay of one plan needs. With the moves on all other plans, the time for
-// all replays would grow with the cube of their number.
-func entriesFor(r *sim.Report, plan string) (needed []terms.Entry) {
-	linked := linkedPlans(r, plan)
-	isOfPlan := func(e terms.Event) bool { return e.Plan == plan }
+func lastOpening(r *sim.Report, plan, stage string) (at terms.Instant) {
 	for i := range r.Record {
-		e := &r.Record[i]
-		if e.Move.Plan == "" || linked[e.Move.Plan] || slices.ContainsFunc(e.Result.Events, isOfPlan) {
-			needed = append(needed, *e)
+		for _, e := range r.Record[i].Result.Events {
+			opens := e.Kind == terms.EventStageOpened || e.Kind == terms.EventVersion
+			if opens && e.Plan == plan && e.Stage == stage {
+				at = e.Time
+			}
 		}
 	}
-	return needed
+	return at
 }
 
-// linkedPlans returns a plan, and all plans that it depends on through the moves in a run's record.
-func linkedPlans(r *sim.Report, plan string) map[string]bool {
+// onlyLinked leaves out the plans that a plan does not depend on. Otherwise the time for all replays would grow with
+// the cube of the number of plans.
+func onlyLinked(s model.Scenario, plan string) *model.Scenario {
 	links := map[string][]string{}
-	for i := range r.Record {
-		m := &r.Record[i].Move
-		if m.If != nil {
-			links[m.Plan] = append(links[m.Plan], terms.PlansIn(r.Scenario.PlanOfStep, *m.If)...)
+	for i := range s.Plans {
+		p := &s.Plans[i]
+		links[p.ID] = append(links[p.ID], p.Draft.Plans(s.PlanOfStep)...)
+		for _, other := range slices.Concat(p.Draft.RivalOf, p.Draft.Replaces) { // this plan can end the other
+			links[other] = append(links[other], p.ID)
 		}
-		if m.Draft == nil {
+	}
+	for i := range s.Script {
+		x := &s.Script[i]
+		if x.Move == nil {
 			continue
 		}
-		links[m.Plan] = append(links[m.Plan], m.Draft.Plans(r.Scenario.PlanOfStep)...)
-		for _, other := range slices.Concat(m.Draft.RivalOf, m.Draft.Replaces) { // this plan can end the other
-			links[other] = append(links[other], m.Plan)
+		for _, c := range []*terms.Condition{x.When, x.Move.If} {
+			if c != nil {
+				links[x.Move.Plan] = append(links[x.Move.Plan], terms.PlansIn(s.PlanOfStep, *c)...)
+			}
 		}
 	}
 	linked := map[string]bool{}
-	for queue := []string{plan}; len(queue) > 0; queue = queue[1:] {
+	for queue := []string{plan, ""}; len(queue) > 0; queue = queue[1:] { // "" stands for the moves on no plan
 		if id := queue[0]; !linked[id] {
 			linked[id] = true
 			queue = append(queue, links[id]...)
 		}
 	}
-	return linked
+	s.Plans = slices.DeleteFunc(slices.Clone(s.Plans), func(p model.Plan) bool { return !linked[p.ID] })
+	s.Script = replay.Without(s.Script, func(x model.Step) bool { return x.Move == nil || !linked[x.Move.Plan] })
+	s.Expect = nil
+	return &s
 }
