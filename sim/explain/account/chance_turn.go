@@ -15,9 +15,15 @@ import (
 
 // couldTurnFaultless is [Book.couldTurn] for such a vote. If counting is not enough, it plays the script with the answers.
 func (b *Book) couldTurnFaultless(v *terms.PlanView, s Stage, isUnknown func(Answer) bool) bool {
-	r, byCount := b.machines.run, b.couldTurn(v, s, isUnknown)
-	if isCountEnough(r.Faultless().Scenario, v.ID) {
-		return byCount
+	r := b.machines.run
+	ideal := r.Faultless()
+	if isCountEnough(ideal.Scenario, v.ID) {
+		return b.couldTurn(v, s, isUnknown)
+	}
+	opened, closed := lastVote(ideal, v.ID, s.Name)
+	at := opened + 1 // after all moves of that second
+	if closed <= at {
+		return b.couldTurn(v, s, isUnknown)
 	}
 	unknown := Who(s.Answers, isUnknown)
 	key := fmt.Sprintln(v.ID, s.Name, unknown)
@@ -25,11 +31,8 @@ func (b *Book) couldTurnFaultless(v *terms.PlanView, s Stage, isUnknown func(Ans
 		return known.(bool)
 	}
 	turns := func(verb terms.Verb) bool {
-		after, isAnswered := r.withAnswers(v.ID, s.Name, verb, unknown)
-		if !isAnswered {
-			return byCount && verb == terms.VerbConsent
-		}
-		return isTurned(v, after)
+		played, err := r.withMove(terms.Move{Verb: verb, Plan: v.ID}, unknown, at)
+		return err != nil || isTurned(v, planIn(played, v.ID)) // without a replay, the doubt stays
 	}
 	could := slices.ContainsFunc([]terms.Verb{terms.VerbConsent, terms.VerbObject, terms.VerbVeto}, turns)
 	r.turns.Store(key, could)
@@ -52,35 +55,28 @@ func isTurned(v, after *terms.PlanView) bool {
 	return !IsFailure(after.Outcome) || after.Stage != v.Stage
 }
 
-// withAnswers plays a plan without faults, and with the answers of some capitals just after its last vote in a stage
-// has opened. isAnswered is false if the rules took none of them, for example because the vote closed at once.
-func (r *Run) withAnswers(plan, stage string, verb terms.Verb, capitals []string) (after *terms.PlanView, isAnswered bool) {
-	ideal := r.Faultless()
-	variant := onlyLinked(*ideal.Scenario, plan)
-	at := lastOpening(ideal, plan, stage).Sub(variant.Start) + 1 // one second later
-	added := model.Step{At: &model.Span{Min: at, Max: at}, By: capitals, Move: &terms.Move{Verb: verb, Plan: plan}, NoWait: true}
-	variant.Script = append(variant.Script, added)
-	played, err := replay.Faultless(context.Background(), variant, r.report)
-	if err != nil {
-		return nil, false
-	}
-	isAdded := func(e terms.Entry) bool {
-		isAnswer := e.Move.Plan == plan && e.Move.Verb == verb && slices.Contains(capitals, e.Move.Capital)
-		return isAnswer && e.Move.Time == variant.Start.Add(at) && !e.Result.Refused
-	}
-	return planIn(played, plan), slices.ContainsFunc(played.Record, isAdded)
+// withMove plays a plan without faults, and with one more move by some capitals.
+func (r *Run) withMove(m terms.Move, capitals []string, at terms.Instant) (*sim.Report, error) {
+	variant := onlyLinked(*r.Faultless().Scenario, m.Plan)
+	since := at.Sub(variant.Start)
+	variant.Script = append(variant.Script, model.Step{At: &model.Span{Min: since, Max: since}, By: capitals, Move: &m, NoWait: true})
+	return replay.Faultless(context.Background(), variant, r.report)
 }
 
-func lastOpening(r *sim.Report, plan, stage string) (at terms.Instant) {
+// lastVote returns when a plan's last vote in a stage opened and closed.
+func lastVote(r *sim.Report, plan, stage string) (opened, closed terms.Instant) {
 	for i := range r.Record {
 		for _, e := range r.Record[i].Result.Events {
-			opens := e.Kind == terms.EventStageOpened || e.Kind == terms.EventVersion
-			if opens && e.Plan == plan && e.Stage == stage {
-				at = e.Time
+			switch {
+			case e.Plan != plan || e.Stage != stage:
+			case e.Kind == terms.EventStageOpened, e.Kind == terms.EventVersion:
+				opened = e.Time
+			case e.Kind == terms.EventStagePassed, e.Kind == terms.EventDecided:
+				closed = e.Time
 			}
 		}
 	}
-	return at
+	return opened, closed
 }
 
 // onlyLinked leaves out the plans that a plan does not depend on. Otherwise the time for all replays would grow with
