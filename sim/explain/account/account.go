@@ -202,7 +202,8 @@ type Plan struct {
 
 	Obstacle *Obstacle // set if it is adopted, and cannot enter into force
 
-	isObstacleDoubtful bool // a fault may have decided the plan that is the Obstacle
+	isCourseDoubtful bool // answers missed on other plans could have changed what becomes of its agreement
+	IsDoubtLinked    bool // the Cause is MaybeFault only because of answers missed on other plans, which are in Deciding
 
 	Replacements []Replacement // those that wait, of it or by it
 

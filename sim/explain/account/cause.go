@@ -30,13 +30,7 @@ func (b *Book) addCause(p *Plan) {
 	case p.View.Version != final.Version: // it was proposed again, and only the ends of the runs are compared
 	case Compare(final, ideal) == Unchanged:
 		p.Cause, p.Faultless = Parties, ideal
-		if p.Obstacle != nil {
-			p.isObstacleDoubtful = b.Plan(planIn(r.report, p.Obstacle.Plan)).Cause == MaybeFault
-		}
-		if missed := b.missedChances(p); missed != nil {
-			p.Cause = MaybeFault
-			p.addMissedChances(missed)
-		}
+		b.addDoubts(p)
 	case final.Agreement == nil || ideal.Agreement == nil || OtherText(final, ideal) || b.ended || isOver(p.View):
 		p.Cause, p.Faultless, p.Change = Fault, ideal, Compare(final, ideal)
 		b.addDeciding(p, final)
@@ -46,10 +40,25 @@ func (b *Book) addCause(p *Plan) {
 	if p.Faultless != nil && max(final.Version, ideal.Version) > 1 { // otherwise all answers are for one version
 		p.Shifts = r.shiftsOf(p.View.ID)
 	}
-	if p.Cause == MaybeFault {
+	if p.Cause == MaybeFault && !p.IsDoubtLinked {
 		p.Deciding = p.Hindrances
 	}
 	b.markParties(p)
+}
+
+// addDoubts weighs the missed answers for a plan that ends the same without faults: first its own, then those to other plans.
+func (b *Book) addDoubts(p *Plan) {
+	if missed := b.missedChances(p); missed != nil {
+		p.Cause = MaybeFault
+		p.addMissedChances(missed)
+		return
+	}
+	switch doubt := b.machines.run.linkedDoubts()[p.View.ID]; doubt.depth {
+	case inVote:
+		p.Cause, p.Deciding, p.IsDoubtLinked = MaybeFault, doubt.missed, true
+	case inCourse:
+		p.isCourseDoubtful = true
+	}
 }
 
 // hidesAMove is false if a fault only struck a scripted party, whose answer to that vote is in the record all the same.

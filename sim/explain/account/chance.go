@@ -110,11 +110,19 @@ func (r *Run) readFaultlessVotes() map[string][]Stage {
 	return all
 }
 
-// missedChances returns the faults that left scripted capitals no chance to give an answer that could have turned
-// a deciding vote. The votes are those of the run without faults, because faults can have kept out other answers too.
-func (b *Book) missedChances(p *Plan) (all []Hindrance) {
+// missedVote is a deciding vote in which faults left scripted capitals no chance to answer. The vote is that of the
+// run without faults, because faults can have kept out other answers too.
+type missedVote struct {
+	plan       string
+	stage      Stage
+	capitals   []string      // those for whom the script has no answer
+	hindrances []Hindrance   // one for each of them
+	answerAt   terms.Instant // see [timeToAnswer]
+}
+
+func (b *Book) missedVotes(v *terms.PlanView) (all []missedVote) {
 	r := b.machines.run
-	for _, s := range b.countingStages(p.View) {
+	for _, s := range b.countingStages(v) {
 		missed := map[string]*Hindrance{}
 		for _, a := range s.Answers {
 			if h := a.missedChance(); h != nil && r.isScripted(a.Capital) {
@@ -124,17 +132,30 @@ func (b *Book) missedChances(p *Plan) (all []Hindrance) {
 		if len(missed) == 0 {
 			continue
 		}
-		votes := r.faultlessVotes()[p.View.ID]
+		votes := r.faultlessVotes()[v.ID]
 		i := slices.IndexFunc(votes, func(x Stage) bool { return x.Name == s.Name })
 		if i < 0 {
 			continue
 		}
-		isUnknown := func(a Answer) bool { return missed[a.Capital] != nil && !a.isGiven() }
-		unknown := Who(votes[i].Answers, isUnknown)
-		if unknown != nil && (p.View.Outcome == terms.Open || b.couldTurnFaultless(p.Faultless, votes[i], isUnknown)) {
-			for _, capital := range unknown {
-				all = append(all, *missed[capital])
-			}
+		unknown := Who(votes[i].Answers, func(a Answer) bool { return missed[a.Capital] != nil && !a.isGiven() })
+		if unknown == nil {
+			continue
+		}
+		vote := missedVote{plan: v.ID, stage: votes[i], capitals: unknown, answerAt: timeToAnswer(r.Faultless(), v.ID, s.Name)}
+		for _, capital := range unknown {
+			vote.hindrances = append(vote.hindrances, *missed[capital])
+		}
+		all = append(all, vote)
+	}
+	return all
+}
+
+// missedChances returns the faults that left scripted capitals no chance to give an answer that could have turned
+// a deciding vote.
+func (b *Book) missedChances(p *Plan) (all []Hindrance) {
+	for _, vote := range b.missedVotes(p.View) {
+		if p.View.Outcome == terms.Open || b.couldTurnFaultless(p.Faultless, vote) {
+			all = append(all, vote.hindrances...)
 		}
 	}
 	return all

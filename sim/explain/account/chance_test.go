@@ -170,9 +170,9 @@ func passes(r *sim.Report, plan string, v *closedVote) bool {
 	})
 }
 
-// couldDiffer gives each capital that had no chance and has no answer a consent, and then a no, in the run without faults.
-// It reports whether a deciding vote then ends the other way.
-func (x amendedTalks) couldDiffer(t *testing.T, played, faultless *sim.Report, plan int) bool {
+// someAnswers gives each capital that had no chance and has no answer a consent, and then a no, in the run without
+// faults. It reports whether a test holds for one of these runs and the deciding vote that got the answers.
+func (x amendedTalks) someAnswers(t *testing.T, played, faultless *sim.Report, plan int, holds func(*sim.Report, *closedVote) bool) bool {
 	id := played.Plans[plan].ID
 	votes := decidingVotes(played, &played.Plans[plan])
 	if played.Plans[plan].Outcome != terms.Adopted { // without faults, the plan can fail in an earlier stage
@@ -187,12 +187,20 @@ func (x amendedTalks) couldDiffer(t *testing.T, played, faultless *sim.Report, p
 					added += fmt.Sprintf("  - {at: %dmin, %s: %s, by: %s}\n", v.opened*60+1, verb, id, f.capital)
 				}
 			}
-			if added != "" && passes(playDirect(t, x.text+added), id, v) != passes(faultless, id, v) {
+			if added != "" && holds(playDirect(t, x.text+added), v) {
 				return true
 			}
 		}
 	}
 	return false
+}
+
+// couldDiffer reports whether the missed answers can make a deciding vote end the other way.
+func (x amendedTalks) couldDiffer(t *testing.T, played, faultless *sim.Report, plan int) bool {
+	id := played.Plans[plan].ID
+	return x.someAnswers(t, played, faultless, plan, func(r *sim.Report, v *closedVote) bool {
+		return passes(r, id, v) != passes(faultless, id, v)
+	})
 }
 
 func playDirect(t *testing.T, text string) *sim.Report {

@@ -13,28 +13,25 @@ import (
 
 // This file says whether the answers that a fault has kept unknown could have turned a vote of the run without faults.
 
+// possibleAnswers are those that replays try in place of a missed answer.
+var possibleAnswers = []terms.Verb{terms.VerbConsent, terms.VerbObject, terms.VerbVeto}
+
 // couldTurnFaultless is [Book.couldTurn] for such a vote. If counting is not enough, it plays the script with the answers.
-func (b *Book) couldTurnFaultless(v *terms.PlanView, s Stage, isUnknown func(Answer) bool) bool {
+func (b *Book) couldTurnFaultless(v *terms.PlanView, missed missedVote) bool {
 	r := b.machines.run
 	ideal := r.Faultless()
-	if isCountEnough(ideal.Scenario, v.ID) {
-		return b.couldTurn(v, s, isUnknown)
+	if missed.answerAt == 0 || isCountEnough(ideal.Scenario, v.ID) {
+		return b.couldTurn(v, missed.stage, func(a Answer) bool { return slices.Contains(missed.capitals, a.Capital) })
 	}
-	opened, closed := lastVote(ideal, v.ID, s.Name)
-	at := opened + 1 // after all moves of that second
-	if closed <= at {
-		return b.couldTurn(v, s, isUnknown)
-	}
-	unknown := Who(s.Answers, isUnknown)
-	key := fmt.Sprintln(v.ID, s.Name, unknown)
+	key := fmt.Sprintln(v.ID, missed.stage.Name, missed.capitals)
 	if known, has := r.turns.Load(key); has {
 		return known.(bool)
 	}
-	turns := func(verb terms.Verb) bool {
-		played, err := r.withMove(terms.Move{Verb: verb, Plan: v.ID}, unknown, at)
+	variant := onlyLinked(*ideal.Scenario, v.ID)
+	could := slices.ContainsFunc(possibleAnswers, func(verb terms.Verb) bool {
+		played, err := r.withAnswers(*variant, verb, missed)
 		return err != nil || isTurned(v, planIn(played, v.ID)) // without a replay, the doubt stays
-	}
-	could := slices.ContainsFunc([]terms.Verb{terms.VerbConsent, terms.VerbObject, terms.VerbVeto}, turns)
+	})
 	r.turns.Store(key, could)
 	return could
 }
@@ -55,61 +52,31 @@ func isTurned(v, after *terms.PlanView) bool {
 	return !IsFailure(after.Outcome) || after.Stage != v.Stage
 }
 
-// withMove plays a plan without faults, and with one more move by some capitals.
-func (r *Run) withMove(m terms.Move, capitals []string, at terms.Instant) (*sim.Report, error) {
-	variant := onlyLinked(*r.Faultless().Scenario, m.Plan)
-	since := at.Sub(variant.Start)
-	variant.Script = append(variant.Script, model.Step{At: &model.Span{Min: since, Max: since}, By: capitals, Move: &m, NoWait: true})
-	return replay.Faultless(context.Background(), variant, r.report)
+// withAnswers plays a scenario without faults, and with the same answer in place of all that some votes have missed.
+func (r *Run) withAnswers(s model.Scenario, verb terms.Verb, votes ...missedVote) (*sim.Report, error) {
+	s.Script, s.Expect = replay.Without(s.Script, model.Step.IsFault), nil
+	for _, v := range votes {
+		since := v.answerAt.Sub(s.Start)
+		move := &terms.Move{Verb: verb, Plan: v.plan}
+		s.Script = append(s.Script, model.Step{At: &model.Span{Min: since, Max: since}, By: v.capitals, Move: move, NoWait: true})
+	}
+	return replay.Faultless(context.Background(), &s, r.report)
 }
 
-// lastVote returns when a plan's last vote in a stage opened and closed.
-func lastVote(r *sim.Report, plan, stage string) (opened, closed terms.Instant) {
+// timeToAnswer returns the second after a plan's last vote in a stage opened, or 0 if the vote had closed by then.
+func timeToAnswer(r *sim.Report, plan, stage string) terms.Instant {
+	var at terms.Instant
 	for i := range r.Record {
 		for _, e := range r.Record[i].Result.Events {
+			hasClosed := e.Kind == terms.EventStagePassed || e.Kind == terms.EventDecided
 			switch {
 			case e.Plan != plan || e.Stage != stage:
 			case e.Kind == terms.EventStageOpened, e.Kind == terms.EventVersion:
-				opened = e.Time
-			case e.Kind == terms.EventStagePassed, e.Kind == terms.EventDecided:
-				closed = e.Time
+				at = e.Time + 1
+			case hasClosed && e.Time <= at:
+				at = 0
 			}
 		}
 	}
-	return opened, closed
-}
-
-// onlyLinked leaves out the plans that a plan does not depend on. Otherwise the time for all replays would grow with
-// the cube of the number of plans.
-func onlyLinked(s model.Scenario, plan string) *model.Scenario {
-	links := map[string][]string{}
-	for i := range s.Plans {
-		p := &s.Plans[i]
-		links[p.ID] = append(links[p.ID], p.Draft.Plans(s.PlanOfStep)...)
-		for _, other := range slices.Concat(p.Draft.RivalOf, p.Draft.Replaces) { // this plan can end the other
-			links[other] = append(links[other], p.ID)
-		}
-	}
-	for i := range s.Script {
-		x := &s.Script[i]
-		if x.Move == nil {
-			continue
-		}
-		for _, c := range []*terms.Condition{x.When, x.Move.If} {
-			if c != nil {
-				links[x.Move.Plan] = append(links[x.Move.Plan], terms.PlansIn(s.PlanOfStep, *c)...)
-			}
-		}
-	}
-	linked := map[string]bool{}
-	for queue := []string{plan, ""}; len(queue) > 0; queue = queue[1:] { // "" stands for the moves on no plan
-		if id := queue[0]; !linked[id] {
-			linked[id] = true
-			queue = append(queue, links[id]...)
-		}
-	}
-	s.Plans = slices.DeleteFunc(slices.Clone(s.Plans), func(p model.Plan) bool { return !linked[p.ID] })
-	s.Script = replay.Without(s.Script, func(x model.Step) bool { return x.Move == nil || !linked[x.Move.Plan] })
-	s.Expect = nil
-	return &s
+	return at
 }

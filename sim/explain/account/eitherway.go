@@ -48,5 +48,5 @@ func (p *Plan) LooksOtherwise() bool {
 func (p *Plan) CanStillDiffer() bool { return p.View.Outcome == terms.Open && len(p.Hindrances) > 0 }
 
 // HarmIsUnknown reports whether faults cannot be called harmless, although the plan stands the same without them:
-// its vote can still differ, or it cannot start because of a plan that a fault may have decided.
-func HarmIsUnknown(p *Plan) bool { return p.CanStillDiffer() || p.isObstacleDoubtful }
+// its vote can still differ, or its agreement depends on a vote that a fault may have decided.
+func HarmIsUnknown(p *Plan) bool { return p.CanStillDiffer() || p.isCourseDoubtful }

@@ -91,6 +91,7 @@ type Run struct {
 	turns     *sync.Map // the same for [Book.couldTurnFaultless]
 
 	faultlessVotes func() map[string][]Stage
+	linkedDoubts   func() map[string]linkedDoubt
 }
 
 type moveID struct {
@@ -114,6 +115,7 @@ func RunOf(s *model.Scenario, r *sim.Report) *Run {
 	run.failures = sync.OnceValue(run.readFailures)
 	run.changes = sync.OnceValue(run.readChanges)
 	run.faultlessVotes = sync.OnceValue(run.readFaultlessVotes)
+	run.linkedDoubts = sync.OnceValue(run.readLinkedDoubts)
 	var last uint64
 	var unended []placed
 	for i := range r.Timeline {

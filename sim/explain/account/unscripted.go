@@ -19,7 +19,8 @@ func (p *Plan) Unscripted(s *model.Scenario) (capitals []string) {
 		lacksVote := func(stage Stage) bool {
 			return slices.ContainsFunc(stage.Answers, func(a Answer) bool { return a.Capital == party.Capital && !a.isGiven() })
 		}
-		if party.Policy == nil && slices.ContainsFunc(p.Deciding, hadNoChance) && slices.ContainsFunc(p.Stages, lacksVote) {
+		isMissing := p.IsDoubtLinked || slices.ContainsFunc(p.Stages, lacksVote)
+		if party.Policy == nil && slices.ContainsFunc(p.Deciding, hadNoChance) && isMissing {
 			capitals = append(capitals, party.Capital)
 		}
 	}

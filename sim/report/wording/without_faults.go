@@ -144,6 +144,9 @@ func (w Words) harmOf(h *account.Hindrance) harm {
 // Hindrances writes a sentence for each kind of thing that faults did to a plan. If they have decided, it
 // has the faults and moves of [Words.Cause]. Like [Words.Book], it is for Parley's own packages.
 func (w Words) Hindrances(p *account.Plan) (all []string) {
+	if p.IsDoubtLinked {
+		return []string{Sentence(text.UpperFirst(w.Cause(p)))}
+	}
 	told := p.Hindrances
 	if p.Cause == account.Fault {
 		told = p.Deciding
