@@ -48,15 +48,21 @@ func (b *Book) addCause(p *Plan) {
 
 // addDoubts weighs the missed answers for a plan that ends the same without faults: first its own, then those to other plans.
 func (b *Book) addDoubts(p *Plan) {
-	if missed := b.missedChances(p); missed != nil {
-		p.Cause = MaybeFault
-		p.addMissedChances(missed)
-		return
+	own := b.missedChances(p)
+	var d doubt
+	if own == nil {
+		d = b.machines.run.doubts()[p.View.ID]
 	}
-	switch doubt := b.machines.run.linkedDoubts()[p.View.ID]; doubt.depth {
-	case inVote:
-		p.Cause, p.Deciding, p.IsDoubtLinked = MaybeFault, doubt.missed, true
-	case inCourse:
+	if d.depth == inVote {
+		own = slices.DeleteFunc(slices.Clone(d.missed), func(h Hindrance) bool { return h.Move.Plan != p.View.ID })
+	}
+	switch {
+	case len(own) > 0:
+		p.Cause = MaybeFault
+		p.addMissedChances(own)
+	case d.depth == inVote:
+		p.Cause, p.Deciding, p.IsDoubtLinked = MaybeFault, d.missed, true
+	case d.depth == inCourse:
 		p.isCourseDoubtful = true
 	}
 }

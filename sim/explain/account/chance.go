@@ -151,10 +151,12 @@ func (b *Book) missedVotes(v *terms.PlanView) (all []missedVote) {
 }
 
 // missedChances returns the faults that left scripted capitals no chance to give an answer that could have turned
-// a deciding vote.
+// a deciding vote, as far as counting can tell. [Run.readDoubts] weighs the other votes.
 func (b *Book) missedChances(p *Plan) (all []Hindrance) {
 	for _, vote := range b.missedVotes(p.View) {
-		if p.View.Outcome == terms.Open || b.couldTurnFaultless(p.Faultless, vote) {
+		isUnknown := func(a Answer) bool { return slices.Contains(vote.capitals, a.Capital) }
+		isCounted := vote.answerAt == 0 || isCountEnough(b.machines.run.Faultless().Scenario, vote.plan)
+		if p.View.Outcome == terms.Open || isCounted && b.couldTurn(p.Faultless, vote.stage, isUnknown) {
 			all = append(all, vote.hindrances...)
 		}
 	}

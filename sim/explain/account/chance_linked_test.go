@@ -96,13 +96,53 @@ script:
 		if aid.Cause != x.want || account.HarmIsUnknown(aid) != x.isHarmUnknown {
 			t.Errorf("%s: decided by %s, harm unknown = %t", name, aid.Cause, account.HarmIsUnknown(aid))
 		}
-		const clause = "the crash of E's node kept it from voting on truce"
-		words := wording.WordsIn(played.Scenario).AtEnd(played, account.RunOf(played.Scenario, played))
-		if x.want == account.MaybeFault && words.Cause(aid) != clause {
-			t.Errorf("%s: the cause is %q", name, words.Cause(aid))
-		}
 		if asked := aid.Unscripted(played.Scenario); slices.Equal(asked, []string{"e"}) != (x.want == account.MaybeFault) {
 			t.Errorf("%s: the votes of %v are asked for", name, asked)
+		}
+	}
+}
+
+func TestWhichMissedVotesPutAPlanInDoubt(t *testing.T) {
+	const (
+		talks = `format: 2
+capitals: [a, b, c, d, e]
+horizon: 12d
+procedure: {rule: {yes: 4}, window: 40h, decides: when-won}
+script:
+  - {at: 0h, propose: truce, by: [a, b, c], terms: {zone: 20}}
+  - {at: 5h, crash: e, for: 200h}
+`
+		aid     = "{at: 1h, propose: aid, by: [a, b, e], terms: {convoys: 2}}"
+		follows = "{when: {plan: truce, is: adopted}, consent: aid, by: d}"
+	)
+	unrelated := func(n int) (steps []string) {
+		for i := range n {
+			steps = append(steps, fmt.Sprintf("{at: 2h, propose: p%d, by: a, terms: {men: 2}}", i))
+		}
+		return steps
+	}
+	for name, x := range map[string]struct {
+		steps []string
+		want  string
+	}{
+		"a condition on a term": {[]string{aid, "{when: {zone: 20}, consent: aid, by: d}"}, " on truce"},
+		"an unrelated vote":     {append(unrelated(1), aid, follows), " on truce"},
+		"many votes":            {append(unrelated(8), aid, follows), " on other plans"},
+		"both votes are needed": {[]string{"{at: 1h, propose: aid, by: [a, b], terms: {convoys: 2}}", follows}, ""},
+		"a sequel that lapses":  {[]string{"{when: {plan: truce, is: adopted}, propose: aid, by: a, terms: {convoys: 2}}"}, " on truce"},
+		"the second rival": {[]string{aid, "{at: 1h, propose: cede, rival_of: truce, by: [a, b, c], terms: {zone: 2}}",
+			"{when: {plan: cede, is: adopted}, consent: aid, by: d}"}, " on cede"},
+	} {
+		played := playText(t, talks+"  - "+strings.Join(x.steps, "\n  - ")+"\n")
+		run := account.RunOf(played.Scenario, played)
+		for subject, known := range map[string]*account.Run{"the crash of E's node kept it": run, "a fault kept E": run.Unnamed()} {
+			words := wording.WordsIn(played.Scenario).AtEnd(played, known)
+			p := words.Book.Plan(&played.Plans[indexOf(played, "aid")])
+			if p.Cause != account.MaybeFault {
+				t.Errorf("%s: decided by %s", name, p.Cause)
+			} else if got, want := words.Cause(p), subject+" from voting"+x.want; got != want {
+				t.Errorf("%s: the cause is %q, want %q", name, got, want)
+			}
 		}
 	}
 }

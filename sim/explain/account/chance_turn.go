@@ -2,8 +2,8 @@ package account
 
 import (
 	"context"
-	"fmt"
 	"slices"
+	"sync"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -11,37 +11,96 @@ import (
 	"github.com/parley-sim/parley/sim/explain/replay"
 )
 
-// This file says whether the answers that a fault has kept unknown could have turned a vote of the run without faults.
+// This file plays the run without faults with the answers that faults have kept unknown, to see which plans they could change.
 
-// possibleAnswers are those that replays try in place of a missed answer.
-var possibleAnswers = []terms.Verb{terms.VerbConsent, terms.VerbObject, terms.VerbVeto}
+// mostMissedVotes is how many votes are tried one by one. More are only tried together, so that the time stays linear.
+const mostMissedVotes = 8
 
-// couldTurnFaultless is [Book.couldTurn] for such a vote. If counting is not enough, it plays the script with the answers.
-func (b *Book) couldTurnFaultless(v *terms.PlanView, missed missedVote) bool {
-	r := b.machines.run
-	ideal := r.Faultless()
-	if missed.answerAt == 0 || isCountEnough(ideal.Scenario, v.ID) {
-		return b.couldTurn(v, missed.stage, func(a Answer) bool { return slices.Contains(missed.capitals, a.Capital) })
-	}
-	key := fmt.Sprintln(v.ID, missed.stage.Name, missed.capitals)
-	if known, has := r.turns.Load(key); has {
-		return known.(bool)
-	}
-	variant := onlyLinked(*ideal.Scenario, v.ID)
-	could := slices.ContainsFunc(possibleAnswers, func(verb terms.Verb) bool {
-		played, err := r.withAnswers(*variant, verb, missed)
-		return err != nil || isTurned(v, planIn(played, v.ID)) // without a replay, the doubt stays
-	})
-	r.turns.Store(key, could)
-	return could
+// doubt is how much of a plan's fate some missed answers could have changed.
+type doubt struct {
+	depth  depth
+	missed []Hindrance
 }
+
+// readDoubts returns the doubts by plan. It plays nothing if counting the votes is enough.
+func (r *Run) readDoubts() map[string]doubt {
+	ideal := r.Faultless()
+	votes := r.votesToReplay()
+	var groups [][]missedVote
+	if len(votes) <= mostMissedVotes {
+		groups = slices.Collect(slices.Chunk(votes, 1))
+	}
+	if len(votes) > 1 {
+		groups = append(groups, votes)
+	}
+	doubts := map[string]doubt{}
+	for _, group := range groups {
+		var missed []Hindrance
+		for _, v := range group {
+			missed = append(missed, v.hindrances...)
+		}
+		for i, reached := range r.depthsWith(group) {
+			id := ideal.Plans[i].ID
+			switch known := doubts[id]; {
+			case reached > known.depth:
+				doubts[id] = doubt{reached, missed}
+			case reached == known.depth && len(group) == 1:
+				doubts[id] = doubt{reached, slices.Concat(known.missed, missed)}
+			}
+		}
+	}
+	return doubts
+}
+
+func (r *Run) votesToReplay() []missedVote {
+	s := r.Faultless().Scenario
+	isLinked := canPlansInteract(s)
+	var votes []missedVote
+	book := sync.OnceValue(func() *Book { return bookAtEnd(r) })
+	for i := range r.report.Plans {
+		if v := &r.report.Plans[i]; isLinked || !isCountEnough(s, v.ID) {
+			votes = append(votes, book().missedVotes(v)...)
+		}
+	}
+	return slices.DeleteFunc(votes, func(v missedVote) bool { return v.answerAt == 0 })
+}
+
+// canPlansInteract is false if nothing in a scenario can make the fate of a plan depend on another plan.
+func canPlansInteract(s *model.Scenario) bool {
+	isLinked := func(p model.Plan) bool { return len(p.Draft.Plans(nil)) > 0 }
+	return len(s.Plans) > 1 && (slices.ContainsFunc(s.Plans, isLinked) || slices.ContainsFunc(s.Script, isDependent))
+}
+
+func isDependent(x model.Step) bool { return x.Move != nil && (x.When != nil || x.Move.If != nil) }
 
 // isCountEnough is false if a move on a plan can wait for an answer, or if a vetoer may have to be heard.
 func isCountEnough(s *model.Scenario, plan string) bool {
 	return !slices.ContainsFunc(s.Script, func(x model.Step) bool {
 		isOfPlan := x.Move != nil && x.Move.Plan == plan
-		return isOfPlan && (x.When != nil || x.Move.If != nil || x.Move.Verb == terms.VerbVeto)
+		return isOfPlan && (isDependent(x) || x.Move.Verb == terms.VerbVeto)
 	})
+}
+
+// depthsWith gives all missed answers of some votes as consents, then as objections, and then as vetoes.
+// It returns how much that changes each plan of the run without faults.
+func (r *Run) depthsWith(votes []missedVote) []depth {
+	plans := r.Faultless().Plans
+	depths := make([]depth, len(plans))
+	for _, verb := range []terms.Verb{terms.VerbConsent, terms.VerbObject, terms.VerbVeto} {
+		played, err := r.withAnswers(verb, votes)
+		for i := range plans {
+			isOwn := slices.ContainsFunc(votes, func(v missedVote) bool { return v.plan == plans[i].ID })
+			switch after := planIn(played, plans[i].ID); {
+			case err != nil: // without a replay, the doubt stays
+				depths[i] = inVote
+			case isOwn && isTurned(&plans[i], after), plans[i].Version == 0 && after.Version > 0:
+				depths[i] = inVote
+			case !isOwn || len(votes) > 1:
+				depths[i] = max(depths[i], depthOf(&plans[i], after))
+			}
+		}
+	}
+	return depths
 }
 
 // isTurned reports whether a failed plan gets further in a replay, or an adopted text is no longer adopted.
@@ -52,8 +111,9 @@ func isTurned(v, after *terms.PlanView) bool {
 	return !IsFailure(after.Outcome) || after.Stage != v.Stage
 }
 
-// withAnswers plays a scenario without faults, and with the same answer in place of all that some votes have missed.
-func (r *Run) withAnswers(s model.Scenario, verb terms.Verb, votes ...missedVote) (*sim.Report, error) {
+// withAnswers plays the run without faults, and with one answer in place of all that some votes have missed.
+func (r *Run) withAnswers(verb terms.Verb, votes []missedVote) (*sim.Report, error) {
+	s := *r.Faultless().Scenario
 	s.Script, s.Expect = replay.Without(s.Script, model.Step.IsFault), nil
 	for _, v := range votes {
 		since := v.answerAt.Sub(s.Start)

@@ -88,10 +88,9 @@ type Run struct {
 	replays   func() *replays
 	noReplays bool
 	deciding  *sync.Map // the answers of [Book.deciding], by plan: a page asks at every moment
-	turns     *sync.Map // the same for [Book.couldTurnFaultless]
 
 	faultlessVotes func() map[string][]Stage
-	linkedDoubts   func() map[string]linkedDoubt
+	doubts         func() map[string]doubt
 }
 
 type moveID struct {
@@ -108,14 +107,14 @@ func RunOf(s *model.Scenario, r *sim.Report) *Run {
 	run := &Run{scenario: s, report: r, makers: map[moveID]Maker{}, heldBy: map[string][]*heldMove{}}
 	run.faulted = r.On == "" // the version for a party does not say where it ran
 	run.changesMembers = r.Scenario != nil && r.Scenario.ChangesMembers()
-	run.deciding, run.turns = new(sync.Map), new(sync.Map)
+	run.deciding = new(sync.Map)
 	run.replays = sync.OnceValue(func() *replays { return replaysOf(r) })
 	run.able = new(sync.Map)
 	run.ledger = sync.OnceValue(run.readLedger)
 	run.failures = sync.OnceValue(run.readFailures)
 	run.changes = sync.OnceValue(run.readChanges)
 	run.faultlessVotes = sync.OnceValue(run.readFaultlessVotes)
-	run.linkedDoubts = sync.OnceValue(run.readLinkedDoubts)
+	run.doubts = sync.OnceValue(run.readDoubts)
 	var last uint64
 	var unended []placed
 	for i := range r.Timeline {
