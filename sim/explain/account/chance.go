@@ -117,7 +117,7 @@ type missedVote struct {
 	stage      Stage
 	capitals   []string      // those for whom the script has no answer
 	hindrances []Hindrance   // one for each of them
-	answerAt   terms.Instant // see [timeToAnswer]
+	answerAt   terms.Instant // see [Run.timeToAnswer]
 }
 
 func (b *Book) missedVotes(v *terms.PlanView) (all []missedVote) {
@@ -141,10 +141,11 @@ func (b *Book) missedVotes(v *terms.PlanView) (all []missedVote) {
 		if unknown == nil {
 			continue
 		}
-		vote := missedVote{plan: v.ID, stage: votes[i], capitals: unknown, answerAt: timeToAnswer(r.Faultless(), v.ID, s.Name)}
+		vote := missedVote{plan: v.ID, stage: votes[i], capitals: unknown}
 		for _, capital := range unknown {
 			vote.hindrances = append(vote.hindrances, *missed[capital])
 		}
+		vote.answerAt = r.timeToAnswer(&vote)
 		all = append(all, vote)
 	}
 	return all

@@ -181,13 +181,19 @@ func (x amendedTalks) someAnswers(t *testing.T, played, faultless *sim.Report, p
 	for _, v := range decidingVotes(faultless, &faultless.Plans[plan]) {
 		i := slices.IndexFunc(votes, func(other *closedVote) bool { return other.stage == v.stage })
 		for _, verb := range []string{"consent", "object"} {
-			added := ""
+			var missed []string
+			from := v.opened
 			for _, f := range x.faults {
 				if i >= 0 && f.leavesNoChance(votes[i]) && !v.answered[f.capital] {
-					added += fmt.Sprintf("  - {at: %dmin, %s: %s, by: %s}\n", v.opened*60+1, verb, id, f.capital)
+					missed = append(missed, f.capital)
+					from = max(from, f.from)
 				}
 			}
-			if added != "" && holds(playDirect(t, x.text+added), v) {
+			if from >= v.closed {
+				from = v.opened
+			}
+			added := fmt.Sprintf("  - {at: %dmin, %s: %s, by: [%s]}\n", from*60+1, verb, id, strings.Join(missed, ", "))
+			if missed != nil && holds(playDirect(t, x.text+added), v) {
 				return true
 			}
 		}

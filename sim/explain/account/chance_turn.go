@@ -123,20 +123,35 @@ func (r *Run) withAnswers(verb terms.Verb, votes []missedVote) (*sim.Report, err
 	return replay.Faultless(context.Background(), &s, r.report)
 }
 
-// timeToAnswer returns the second after a plan's last vote in a stage opened, or 0 if the vote had closed by then.
-func timeToAnswer(r *sim.Report, plan, stage string) terms.Instant {
-	var at terms.Instant
+// timeToAnswer returns the first second of a vote in which all its missed capitals lacked their chance, because until
+// then they chose not to answer. It returns 0 if the vote closed within a second.
+func (r *Run) timeToAnswer(v *missedVote) terms.Instant {
+	opened, closed := lastVote(r.Faultless(), v.plan, v.stage.Name)
+	isOpenAt := func(at terms.Instant) bool { return closed == 0 || at < closed }
+	if !isOpenAt(opened + 1) { // after all moves of that second
+		return 0
+	}
+	for _, at := range slices.Concat([]terms.Instant{opened}, r.faultTimes) {
+		isStillUp := func(h Hindrance) bool { return h.Is == Down && !r.ledger().IsDown(h.Move.Capital, at) }
+		if at >= opened && isOpenAt(at+1) && !slices.ContainsFunc(v.hindrances, isStillUp) {
+			return at + 1
+		}
+	}
+	return opened + 1
+}
+
+// lastVote returns when a plan's last vote in a stage opened, and when it closed, or 0.
+func lastVote(r *sim.Report, plan, stage string) (opened, closed terms.Instant) {
 	for i := range r.Record {
 		for _, e := range r.Record[i].Result.Events {
-			hasClosed := e.Kind == terms.EventStagePassed || e.Kind == terms.EventDecided
 			switch {
 			case e.Plan != plan || e.Stage != stage:
 			case e.Kind == terms.EventStageOpened, e.Kind == terms.EventVersion:
-				at = e.Time + 1
-			case hasClosed && e.Time <= at:
-				at = 0
+				opened, closed = e.Time, 0
+			case e.Kind == terms.EventStagePassed, e.Kind == terms.EventDecided:
+				closed = e.Time
 			}
 		}
 	}
-	return at
+	return opened, closed
 }
