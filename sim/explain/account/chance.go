@@ -115,10 +115,14 @@ func (r *Run) readFaultlessVotes() map[string][]Stage {
 type missedVote struct {
 	plan       string
 	stage      Stage
-	capitals   []string      // those for whom the script has no answer
-	hindrances []Hindrance   // one for each of them
-	answerAt   terms.Instant // see [Run.timeToAnswer]
+	capitals   []string    // those for whom the script has no answer
+	hindrances []Hindrance // one for each of them
+
+	opened, closed terms.Instant // see [lastVote]
 }
+
+// isOpenAfter reports whether an answer still counts one second after an instant, and so after all moves of that instant.
+func (v *missedVote) isOpenAfter(at terms.Instant) bool { return v.closed == 0 || at+1 < v.closed }
 
 func (b *Book) missedVotes(v *terms.PlanView) (all []missedVote) {
 	r := b.machines.run
@@ -145,7 +149,7 @@ func (b *Book) missedVotes(v *terms.PlanView) (all []missedVote) {
 		for _, capital := range unknown {
 			vote.hindrances = append(vote.hindrances, *missed[capital])
 		}
-		vote.answerAt = r.timeToAnswer(&vote)
+		vote.opened, vote.closed = lastVote(r.Faultless(), v.ID, s.Name)
 		all = append(all, vote)
 	}
 	return all
@@ -156,7 +160,7 @@ func (b *Book) missedVotes(v *terms.PlanView) (all []missedVote) {
 func (b *Book) missedChances(p *Plan) (all []Hindrance) {
 	for _, vote := range b.missedVotes(p.View) {
 		isUnknown := func(a Answer) bool { return slices.Contains(vote.capitals, a.Capital) }
-		isCounted := vote.answerAt == 0 || isCountEnough(b.machines.run.Faultless().Scenario, vote.plan)
+		isCounted := !vote.isOpenAfter(vote.opened) || isCountEnough(b.machines.run.Faultless().Scenario, vote.plan)
 		if p.View.Outcome == terms.Open || isCounted && b.couldTurn(p.Faultless, vote.stage, isUnknown) {
 			all = append(all, vote.hindrances...)
 		}

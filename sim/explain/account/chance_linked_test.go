@@ -130,6 +130,7 @@ script:
 		"many votes":            {append(unrelated(8), aid, follows), " on other plans"},
 		"both votes are needed": {[]string{"{at: 1h, propose: aid, by: [a, b], terms: {convoys: 2}}", follows}, ""},
 		"a sequel that lapses":  {[]string{"{when: {plan: truce, is: adopted}, propose: aid, by: a, terms: {convoys: 2}}"}, " on truce"},
+		"only a late answer":    {[]string{"{at: 30h, propose: aid, by: [a, b, c], terms: {convoys: 2}}", "{at: 41h, restart: e}", follows}, " on truce"},
 		"the second rival": {[]string{aid, "{at: 1h, propose: cede, rival_of: truce, by: [a, b, c], terms: {zone: 2}}",
 			"{when: {plan: cede, is: adopted}, consent: aid, by: d}"}, " on cede"},
 	} {
@@ -144,5 +145,21 @@ script:
 				t.Errorf("%s: the cause is %q, want %q", name, got, want)
 			}
 		}
+	}
+}
+
+func TestALaterCrashLeavesTheDoubtAboutAnEarlierOne(t *testing.T) {
+	played := playText(t, `format: 2
+capitals: [a, b, c, d, e]
+procedure: {rule: {yes: 4}, window: 40h, decides: when-won}
+script:
+  - {at: 0h, propose: truce, by: [a, b], terms: {zone: 20}}
+  - {at: 5h, crash: e, for: 200h}
+  - {when: {consented: [e], to: truce}, consent: truce, by: c}
+  - {at: 20h, object: truce, by: [a, b]}
+  - {at: 39h, crash: d, for: 2h}
+`)
+	if got := account.Of(played)[0].Cause; got != account.MaybeFault {
+		t.Errorf("decided by %s", got)
 	}
 }

@@ -178,27 +178,37 @@ func (x amendedTalks) someAnswers(t *testing.T, played, faultless *sim.Report, p
 	if played.Plans[plan].Outcome != terms.Adopted { // without faults, the plan can fail in an earlier stage
 		votes = decidingVotes(played, &terms.PlanView{ID: id, Outcome: terms.Adopted})
 	}
-	for _, v := range decidingVotes(faultless, &faultless.Plans[plan]) {
-		i := slices.IndexFunc(votes, func(other *closedVote) bool { return other.stage == v.stage })
-		for _, verb := range []string{"consent", "object"} {
-			var missed []string
-			from := v.opened
-			for _, f := range x.faults {
-				if i >= 0 && f.leavesNoChance(votes[i]) && !v.answered[f.capital] {
-					missed = append(missed, f.capital)
-					from = max(from, f.from)
+	deciding := decidingVotes(faultless, &faultless.Plans[plan])
+	for _, verb := range []string{"consent", "object"} {
+		for _, isLate := range []bool{false, true} {
+			together := ""
+			for _, v := range deciding {
+				i := slices.IndexFunc(votes, func(other *closedVote) bool { return other.stage == v.stage })
+				added := ""
+				for _, f := range x.faults {
+					if i >= 0 && f.leavesNoChance(votes[i]) && !v.answered[f.capital] {
+						added += fmt.Sprintf("  - {at: %dmin, %s: %s, by: %s}\n", f.minuteToAnswer(v, isLate), verb, id, f.capital)
+					}
 				}
-			}
-			if from >= v.closed {
-				from = v.opened
-			}
-			added := fmt.Sprintf("  - {at: %dmin, %s: %s, by: [%s]}\n", from*60+1, verb, id, strings.Join(missed, ", "))
-			if missed != nil && holds(playDirect(t, x.text+added), v) {
-				return true
+				together += added
+				if added != "" && (holds(playDirect(t, x.text+added), v) || together != added && holds(playDirect(t, x.text+together), v)) {
+					return true
+				}
 			}
 		}
 	}
 	return false
+}
+
+// minuteToAnswer returns the first or the last minute of a vote that the capital missed.
+func (f cutOff) minuteToAnswer(v *closedVote, isLate bool) int {
+	switch {
+	case isLate:
+		return v.closed*60 - 1
+	case f.kind == "crash" && f.from < v.closed:
+		return max(v.opened, f.from)*60 + 1
+	}
+	return v.opened*60 + 1
 }
 
 // couldDiffer reports whether the missed answers can make a deciding vote end the other way.

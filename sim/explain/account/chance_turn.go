@@ -62,7 +62,7 @@ func (r *Run) votesToReplay() []missedVote {
 			votes = append(votes, book().missedVotes(v)...)
 		}
 	}
-	return slices.DeleteFunc(votes, func(v missedVote) bool { return v.answerAt == 0 })
+	return slices.DeleteFunc(votes, func(v missedVote) bool { return !v.isOpenAfter(v.opened) })
 }
 
 // canPlansInteract is false if nothing in a scenario can make the fate of a plan depend on another plan.
@@ -81,13 +81,12 @@ func isCountEnough(s *model.Scenario, plan string) bool {
 	})
 }
 
-// depthsWith gives all missed answers of some votes as consents, then as objections, and then as vetoes.
-// It returns how much that changes each plan of the run without faults.
+// depthsWith returns how much any guess for the missed answers of some votes changes each plan of the run without faults.
 func (r *Run) depthsWith(votes []missedVote) []depth {
 	plans := r.Faultless().Plans
 	depths := make([]depth, len(plans))
-	for _, verb := range []terms.Verb{terms.VerbConsent, terms.VerbObject, terms.VerbVeto} {
-		played, err := r.withAnswers(verb, votes)
+	for _, g := range guesses {
+		played, err := r.withAnswers(g, votes)
 		for i := range plans {
 			isOwn := slices.ContainsFunc(votes, func(v missedVote) bool { return v.plan == plans[i].ID })
 			switch after := planIn(played, plans[i].ID); {
@@ -111,33 +110,46 @@ func isTurned(v, after *terms.PlanView) bool {
 	return !IsFailure(after.Outcome) || after.Stage != v.Stage
 }
 
-// withAnswers plays the run without faults, and with one answer in place of all that some votes have missed.
-func (r *Run) withAnswers(verb terms.Verb, votes []missedVote) (*sim.Report, error) {
+// guess is an answer in place of the missed ones.
+type guess struct {
+	verb   terms.Verb
+	isLate bool // it comes in the last second of the vote, and not in the first second that the capital missed
+}
+
+var guesses = []guess{
+	{terms.VerbConsent, false}, {terms.VerbObject, false}, {terms.VerbVeto, false},
+	{terms.VerbConsent, true}, {terms.VerbObject, true}, {terms.VerbVeto, true},
+}
+
+// withAnswers plays the run without faults, and with one guess for all answers that some votes have missed.
+func (r *Run) withAnswers(g guess, votes []missedVote) (*sim.Report, error) {
 	s := *r.Faultless().Scenario
 	s.Script, s.Expect = replay.Without(s.Script, model.Step.IsFault), nil
 	for _, v := range votes {
-		since := v.answerAt.Sub(s.Start)
-		move := &terms.Move{Verb: verb, Plan: v.plan}
-		s.Script = append(s.Script, model.Step{At: &model.Span{Min: since, Max: since}, By: v.capitals, Move: move, NoWait: true})
+		for _, h := range v.hindrances {
+			at := r.firstMissed(&v, &h)
+			if g.isLate {
+				at = max(at, v.closed-1)
+			}
+			since := at.Sub(s.Start)
+			by, move := []string{h.Move.Capital}, &terms.Move{Verb: g.verb, Plan: v.plan}
+			s.Script = append(s.Script, model.Step{At: &model.Span{Min: since, Max: since}, By: by, Move: move, NoWait: true})
+		}
 	}
 	return replay.Faultless(context.Background(), &s, r.report)
 }
 
-// timeToAnswer returns the first second of a vote in which all its missed capitals lacked their chance, because until
-// then they chose not to answer. It returns 0 if the vote closed within a second.
-func (r *Run) timeToAnswer(v *missedVote) terms.Instant {
-	opened, closed := lastVote(r.Faultless(), v.plan, v.stage.Name)
-	isOpenAt := func(at terms.Instant) bool { return closed == 0 || at < closed }
-	if !isOpenAt(opened + 1) { // after all moves of that second
-		return 0
+// firstMissed returns the first second of a vote in which a capital could not answer. Until then, it chose not to.
+func (r *Run) firstMissed(v *missedVote, h *Hindrance) terms.Instant {
+	if h.Is != Down { // it never heard of the vote
+		return v.opened + 1
 	}
-	for _, at := range slices.Concat([]terms.Instant{opened}, r.faultTimes) {
-		isStillUp := func(h Hindrance) bool { return h.Is == Down && !r.ledger().IsDown(h.Move.Capital, at) }
-		if at >= opened && isOpenAt(at+1) && !slices.ContainsFunc(v.hindrances, isStillUp) {
+	for _, at := range slices.Concat([]terms.Instant{v.opened}, r.faultTimes) {
+		if at >= v.opened && v.isOpenAfter(at) && r.ledger().IsDown(h.Move.Capital, at) {
 			return at + 1
 		}
 	}
-	return opened + 1
+	return v.opened + 1
 }
 
 // lastVote returns when a plan's last vote in a stage opened, and when it closed, or 0.
