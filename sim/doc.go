@@ -5,8 +5,20 @@
 // After each event, the runner usually waits until the machines are idle. Then it asks the policies of the
 // capitals for their moves.
 //
-// A run has two clocks. Scenario time is the date and time in the negotiation. Raft time is the
-// time that the machines take, for example to elect a leader.
+// # One clock
+//
+// Scenario time is the date and time in the negotiation. Raft time is how long the machines have run: the same time,
+// without the parts that the run skips.
+//
+//  1. Between two times of a script the nodes really run, and only time in which they are quiet is skipped.
+//  2. A step, repair, deadline or expectation comes at its time, even if the nodes are not done. A gap of a minute or
+//     more counts as long enough for anything.
+//  3. Steps with the same time wait for each other, unless their minute is exact: a step or a repair falls inside it,
+//     after its first instant. In an exact minute, nothing waits after a fault.
+//
+// machines_clock.go has these rules, and runner_gaps.go lets the time pass.
+//
+// # The machines
 //
 // The machines are real hashicorp/raft nodes. They run in this process on a simulated network
 // (package network), in virtual time (package bubble) or in real time. Or each machine is a process

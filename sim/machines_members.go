@@ -125,7 +125,7 @@ func (ms *machines) reportVoters() {
 		return
 	}
 	ms.configuration.reported, ms.report.Raft.Voters = ids, len(ids)
-	ms.report.Timeline = append(ms.report.Timeline, Item{Kind: ItemVoters, At: ms.now, RaftAt: ms.raftTime(), Voters: ids})
+	ms.addItem(Item{Kind: ItemVoters, Voters: ids}, ms.timeAt(ms.raftTime()))
 	ms.emitReachAs(EventVoters)
 }
 

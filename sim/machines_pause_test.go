@@ -22,7 +22,7 @@ func (d drawnFile) nodeSteps() []string {
 		{"pause: leader, for: 1d", "say: Hello, by: " + b},
 		{"pause: " + a, amend, "resume: everything, settle: false", "read: " + a + ", local: true, settle: false", "read: " + a},
 		{"pause: leader", "say: Hello, by: [c0, c1, c2]", "resume: everything, settle: false", "read: everything"},
-		{"pause: " + a + ", for: 12h, settle: 3s"},
+		{"pause: " + a + ", for: 12h"},
 		{"pause: everything, for: 6h"},
 		{"resume: everything"},
 		{"say: Once, retry: false, settle: false, by: " + b, "read: " + a + ", local: true, settle: false", "pause: " + b + ", for: 6h"},
@@ -208,7 +208,7 @@ func TestAPauseMeetsAMoveUnderWay(t *testing.T) {
 
 func TestATransferIsUnderWayOnlyIfTheScriptDoesNotWait(t *testing.T) {
 	for settle, want := range map[string]bool{"true": false, "false": true} {
-		r := playText(t, "format: 2\ncapitals: [a, b, c]\nscript: [{at: 2s, chair: b, settle: "+settle+"}, {at: 2s, pause: b}]")
+		r := playText(t, "format: 2\ncapitals: [a, b, c]\nscript: [{at: 2h, chair: b, settle: "+settle+"}, {at: 2h, pause: b}]")
 		if got := slices.ContainsFunc(r.Timeline, func(it sim.Item) bool { return it.UnderWay }); got != want {
 			t.Errorf("settle: %s: a transfer is under way: %t", settle, got)
 		}

@@ -38,8 +38,8 @@ func drawOutages(seed int) string {
 			{"crash: [a, b, c]" + length},
 			{"cut: [a, b]" + length},
 			{fmt.Sprintf("slow: everything, by: %dms", 20+r.IntN(100))},
-			{"slow: everything, by: 400ms, settle: 3s, for: 1h"},
-			{"drop: everything, rate: 30%, settle: 3s, for: 1h"},
+			{"slow: everything, by: 400ms, for: 1h"},
+			{"drop: everything, rate: 30%, for: 1h"},
 		}
 		for _, step := range choices[r.IntN(len(choices))] {
 			text += fmt.Sprintf("  - {at: %dh, %s}\n", 4*(i+1), step)
@@ -180,7 +180,7 @@ func TestWhatCountsAsAFailover(t *testing.T) {
 		{"{at: day 2, crash: a, for: 3d}", "4s"},
 		{"{at: day 2, isolate: leader}", "4s"},
 		{"{at: day 2, crash: [a, b]}", open},
-		{"{at: day 2, slow: everything, by: 400ms, settle: 5s}", open},
+		{"{at: day 2, slow: everything, by: 400ms}", open},
 		{"{at: day 2, crash: [a, b], for: 3d}", waits},
 		{"{at: day 2, crash: [a, b]}, {at: day 2, restart: everything}", waits},
 		{"{at: day 2, crash: c}", none},
@@ -191,7 +191,7 @@ func TestWhatCountsAsAFailover(t *testing.T) {
 		{"{at: day 2, isolate: a}, {at: day 2, crash: leader}", "4s " + open},
 		{"{at: day 2, isolate: a, settle: false}, {at: day 2, crash: a}", "4s"},
 		{hurried + ", {at: day 9, say: Hello, by: c}", "4s"},
-		{hurried, open},
+		{hurried, "4s"},
 		{crash + ", {at: day 2, timeout: b}", "20ms"},
 	} {
 		r := playText(t, limitedFile(x.steps, "slowest: failover, under: 60s"))

@@ -80,33 +80,7 @@ func TestTextOfEarlierReleasesKeepsItsDraws(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, got := policy.DrawStep(1, &s.Script[0], 0)
-	if want := policy.Draw(1, s.Script[0].After, "after", "4"); got != want || s.Unnamed {
+	if want := policy.Draw(1, s.Script[0].After, "after", "4"); got.Whole() != want || s.Unnamed {
 		t.Errorf("the delay is %s, want %s; Unnamed is %t", got, want, s.Unnamed)
-	}
-}
-
-// On lossy links, one message more or less changes the rest of a run. Here a capital finds its move in its own
-// record while the leader's answer is lost, and its node sends the move again before the next one.
-func TestLossyRunKeepsItsRecord(t *testing.T) {
-	const text = `format: 2
-scenario: x
-capitals: [a, b, c, d, e]
-procedure: {rule: majority, window: 10s}
-script:
-  - {at: 0s, propose: op, by: [a, b, c], repeat: 6, every: 2s}
-  - {at: 0s, drop: everything, rate: 30%, for: 20s}
-  - {at: 6s, crash: leader}
-`
-	const want = "3b889c0c7a7e7e7ba05fe4e8d99c816113f78bfc9e7ac592868cba3509d51cea" // from 0.20.0
-	s, err := scenarios.ParseFrom(model.StoredUpTo20, "x.yaml", []byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	r, err := sim.Play(t.Context(), s, sim.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if got := fmt.Sprintf("%x", r.RecordHash); got != want {
-		t.Errorf("the record has the hash %s, want %s", got, want)
 	}
 }

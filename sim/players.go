@@ -202,6 +202,6 @@ func (pl *players) drop(c *capital, m terms.Move) {
 	m.Capital, m.Time = c.id, pl.now
 	played := &Played{Move: m, Outcome: string(node.Unknown), First: pl.now, Policy: true}
 	played.Fate = Fate{Is: FateLost, Due: pl.now, Stalled: true}
-	it := Item{Kind: ItemDropped, At: pl.now, RaftAt: pl.raftTime(), Move: played, Capital: c.id, Paused: c.paused != nil}
+	it := pl.dated(Item{Kind: ItemDropped, Move: played, Capital: c.id, Paused: c.paused != nil}, pl.present())
 	pl.report.Timeline = append(pl.report.Timeline, it)
 }

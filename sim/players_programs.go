@@ -166,7 +166,7 @@ func (pl *players) refuseValue(c *capital, m *programMove) {
 	c.program.tellRefusal(c, &m.move, m.wrong)
 	played := &Played{Move: m.move, Outcome: "refused", Code: terms.RefusedMalformed, Reason: m.wrong, First: pl.now, Policy: true, Written: m.written, Unsent: true}
 	played.Fate = Fate{Is: FateVoid, Code: played.Code, Due: pl.now, Made: pl.now, Ended: pl.now}
-	pl.report.Timeline = append(pl.report.Timeline, Item{Kind: ItemMove, At: pl.now, RaftAt: pl.raftTime(), Capital: c.id, Move: played})
+	pl.report.Timeline = append(pl.report.Timeline, Item{Kind: ItemMove, At: pl.now, Fraction: pl.fraction, RaftAt: pl.raftTime(), Capital: c.id, Move: played})
 }
 
 // tellRefusal adds to the next view of the program that a move was refused, which the record does not have.
@@ -241,6 +241,6 @@ func (r *Report) ProgramFailed() bool {
 // rules would read the capital's silence as a consent, a missing consent or a broken promise.
 func (pl *players) programFailed(c *capital, why error) {
 	c.program.report.Fault, pl.halted = why.Error(), true
-	pl.report.Timeline = append(pl.report.Timeline, Item{Kind: ItemProgram, At: pl.now, RaftAt: pl.raftTime(), Capital: c.id,
+	pl.report.Timeline = append(pl.report.Timeline, Item{Kind: ItemProgram, At: pl.now, Fraction: pl.fraction, RaftAt: pl.raftTime(), Capital: c.id,
 		Text: why.Error()})
 }

@@ -97,7 +97,7 @@ func (sub *submitter) refuseLate(c *capital, p *pending) bool {
 // try of its own. The log refuses all tries with an earlier time.
 func (sub *submitter) outdateTries(late *capital) {
 	for _, c := range sub.clockKeepers() {
-		hasNoTry := len(c.queue) == 0 || c.queue[0].number == 0 && c.queue[0].result == nil
+		hasNoTry := len(c.queue) == 0 || c.queue[0].number == 0 && c.queue[0].try == nil
 		if hasNoTry && sub.isMember(c.id) && sub.machines.canRecord(c) && sub.tickClockAt(c, sub.beforeDeadlines(late)) {
 			return
 		}

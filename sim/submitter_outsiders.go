@@ -14,7 +14,7 @@ import (
 // up since before the expulsion waits for the repair, because its capital can be a member again by then.
 func (sub *submitter) refuseOutsider(c *capital) bool {
 	p := c.queue[0]
-	if sub.isMember(c.id) || p.result != nil {
+	if sub.isMember(c.id) || p.try != nil {
 		return false
 	}
 	if p.wait != nil && (c.machine == nil || sub.machines.isCutOff(c)) {

@@ -9,7 +9,7 @@ type DrawKey struct {
 
 // IsDrawn reports whether one of the times of a step is a range.
 func (s *Step) IsDrawn() bool {
-	return s.At != nil && s.At.Min != s.At.Max || s.After.Min != s.After.Max
+	return s.At != nil && s.At.IsRange() || s.After.IsRange()
 }
 
 // KeyAt returns the key of a step that has some index in its script.

@@ -25,12 +25,16 @@ func (s *Step) HasEnd() bool { return s.For != nil || s.Until != nil }
 
 // FaultEnd returns when the fault of a step ends, given when it begins. Both times count from the start.
 // The step must have an end: see [Step.HasEnd].
-func (s *Scenario) FaultEnd(step *Step, begins terms.Duration) terms.Duration {
+func (s *Scenario) FaultEnd(step *Step, begins Millis) Millis {
 	if step.Until != nil {
-		return *step.Until
+		return MillisOf(*step.Until) + step.EndFraction
 	}
-	return s.Charter.Zone.Add(s.Start.Add(begins), *step.For).Sub(s.Start)
+	whole := s.Charter.Zone.Add(s.Start.Add(begins.Whole()), *step.For).Sub(s.Start)
+	return MillisOf(whole) + begins.Fraction() + step.EndFraction
 }
+
+// IsEmpty reports whether the step is a fault that is over before it begins.
+func (s *Step) IsEmpty() bool { return s.For != nil && *s.For == 0 && s.EndFraction == 0 }
 
 // Leader stands in a [Fault] for whoever leads when the fault happens, unless a capital has this id.
 const Leader = "leader"

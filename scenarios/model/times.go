@@ -13,10 +13,10 @@ import (
 
 // String writes the span as a file would: "6h" or "1d..2d".
 func (s Span) String() string {
-	if s.Min == s.Max {
-		return s.Min.String()
+	if !s.IsRange() {
+		return s.Least().String()
 	}
-	return s.Min.String() + ".." + s.Max.String()
+	return s.Least().String() + ".." + s.Most().String()
 }
 
 // Notation is a way to write a point in time.
@@ -37,16 +37,22 @@ func (s *Scenario) WriteTimeAs(n Notation, since terms.Duration) string {
 	if n == AsOffset {
 		return spelling.WriteValue(terms.Span(since))
 	}
+	day, clock := s.dayAndClock(n, since)
+	if clock == "00:00:00" {
+		return day
+	}
+	return day + " " + strings.TrimSuffix(clock, ":00")
+}
+
+// dayAndClock writes the two parts of a time as a day or a date.
+func (s *Scenario) dayAndClock(n Notation, since terms.Duration) (day, clock string) {
 	zone, at := s.Charter.Zone, s.Start.Add(since)
 	local := zone.Time(at)
-	day := local.Format(time.DateOnly)
+	day = local.Format(time.DateOnly)
 	if n == AsDay {
 		day = fmt.Sprintf("day %d", int64(at.Sub(zone.Midnight(s.Start))/terms.Day)+1)
 	}
-	if at == zone.Midnight(at) {
-		return day
-	}
-	return day + " " + strings.TrimSuffix(local.Format(time.TimeOnly), ":00")
+	return day, local.Format(time.TimeOnly)
 }
 
 // DefaultHorizon is how long a run lasts if its file names no later time.
@@ -57,12 +63,12 @@ func (s *Scenario) AutoHorizon() terms.Duration {
 	horizon := max(DefaultHorizon, s.LeastHorizon)
 	for i := range s.Script {
 		if at := s.Script[i].At; at != nil {
-			horizon = max(horizon, at.Max)
+			horizon = max(horizon, at.Most().RoundedUp())
 		}
 	}
 	for _, e := range slices.Concat(s.Expect, (&Expectation{All: s.Expect}).Leaves()) {
 		if e.At != nil {
-			horizon = max(horizon, e.At.Max)
+			horizon = max(horizon, e.At.Most().RoundedUp())
 		}
 		if e.Within != nil {
 			horizon = max(horizon, *e.Within)

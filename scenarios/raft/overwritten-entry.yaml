@@ -10,17 +10,15 @@ terms: {buffer: {title: Buffer zone, quantity: 10..20, step: 5, unit: km}}
 procedure: {rule: unanimous, window: 10d}
 plans:
   truce: {title: The truce, terms: {buffer: 20 km}}
-machines: {settle_within: 10s} # how long the run waits for a leader that cannot commit
 script:
   - {at: day 1, propose: truce, by: isle}
   - {at: day 1, consent: truce, by: south}
-  # Heartbeats still arrive, so North stays the leader and appends its veto. It does not send the veto again.
-  - {at: day 2, cut: {from: north, to: everyone}, only: entries, for: 2d}
-  - {at: day 2, veto: truce, citing: buffer, by: north, retry: false}
+  # North still leads for half a second, so it appends its veto. It does not send the veto again.
+  - {at: day 2, isolate: north, for: 3d}
+  - {at: day 2 00:00:00.100, veto: truce, citing: buffer, by: north, retry: false}
   # The others elect a leader, which writes its own entry at the same index.
-  - {at: day 3, crash: north, for: 2d}
 expect:
-  - {at: day 2, node: north, role: leader, uncommitted: 1}
+  - {at: day 2 00:00:00.200, node: north, role: leader, uncommitted: 1}
   - {at: day 4, logs: conflict}
   - {at: day 5, logs: equal}
   - {uncommitted: 0}

@@ -11,9 +11,9 @@ plans:
   truce: {title: The truce, terms: {buffer: 20 km}}
 script:
   - {at: day 1, propose: truce, by: north}
-  # Five seconds of Raft time let South time out. Nobody answers its pre-vote, so it keeps its Raft term.
+  # South times out. Nobody answers its pre-vote, so it keeps its Raft term.
   # Without pre-vote, it would return with a higher term, and North would have to step down.
-  - {at: day 2, isolate: south, for: 3d, settle: 5s}
+  - {at: day 2, isolate: south, for: 3d}
   - {at: day 6, consent: truce, by: [south, isle]}
 expect:
   - {at: day 3, node: south, role: candidate, raft_term: 2}

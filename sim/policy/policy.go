@@ -215,16 +215,25 @@ func Draw(seed int64, span model.Span, purpose ...string) terms.Duration {
 }
 
 // DrawStep returns the times that a seed gives to a step with some index in its script. Without At, at is 0.
-func DrawStep(seed int64, step *model.Step, index int) (at, after terms.Duration) {
+func DrawStep(seed int64, step *model.Step, index int) (at, after model.Millis) {
 	key := step.KeyAt(index)
 	if step.At != nil {
-		at = Draw(seed, *step.At, "at", strconv.Itoa(key.Index))
+		at = drawExact(seed, *step.At, "at", strconv.Itoa(key.Index))
 	}
 	place := key.Index
 	if step.DrawsByLine {
 		place = key.Line
 	}
-	return at, Draw(seed, step.After, "after", strconv.Itoa(place))
+	return at, drawExact(seed, step.After, "after", strconv.Itoa(place))
+}
+
+// drawExact is like [Draw], but draws in steps of a millisecond if an end of the span has a fraction of a second.
+func drawExact(seed int64, span model.Span, purpose ...string) model.Millis {
+	if !span.HasFraction() {
+		return model.MillisOf(Draw(seed, span, purpose...))
+	}
+	steps := uint64(max(0, span.Most()-span.Least())) + 1
+	return span.Least() + model.Millis(Hash(seed, purpose...)%steps)
 }
 
 // Hash returns a random number that depends only on the seed and the purpose: words that say what

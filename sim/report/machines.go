@@ -87,11 +87,6 @@ func nodeNotes(run *Run) (lines []wording.Line) {
 	if moves := waitingMoves(w, r, ranOutOfTries); moves != "" {
 		say("Parley gave up on %s after repeated message losses. Another seed may give a different result.", moves)
 	}
-	if moves := waitingMoves(w, r, isUnloggedByLeader); moves != "" {
-		say(`No node stored %s, not even the old leader, which had lost its quorum. `+
-			`To leave an uncommitted entry in its log, use "cut" with %s before the move, and isolate it afterwards.`,
-			moves, text.Unbroken(`"only: entries"`))
-	}
 	if r.NoQuorum || len(r.Voteless) > 0 {
 		say("%s", noQuorum(w, r))
 	}
@@ -121,8 +116,6 @@ func noQuorum(w wording.Words, r *sim.Report) string {
 func ranOutOfTries(m *sim.Played) bool {
 	return m.OutOfTries && (!m.Fate.HasEnded() || m.Fate.Ended > m.Fate.Made)
 }
-
-func isUnloggedByLeader(m *sim.Played) bool { return m.UnloggedByLeader && !m.Fate.HasEnded() }
 
 // waitingMoves names the moves that were not recorded at once, and that pass a test.
 func waitingMoves(w wording.Words, r *sim.Report, passes func(*sim.Played) bool) string {

@@ -55,6 +55,7 @@ func (t *runTeller) all() (all []rows.Row) {
 
 // item returns the rows of the next item of the timeline.
 func (t *runTeller) item(it *sim.Item) (all []rows.Row) {
+	t.fraction = it.Fraction
 	switch {
 	case it.Kind == sim.ItemEvents || it.Kind == sim.ItemMove && it.Move != nil:
 		all = t.landed(it)
@@ -64,7 +65,7 @@ func (t *runTeller) item(it *sim.Item) (all []rows.Row) {
 	default:
 		all = []rows.Row{{Kind: rows.Nodes, At: t.at(it.At), What: ofNodes(t.teller.Timeline.Words, it), Look: lookOfNodes(it)}}
 		if t.endsWithoutRepair(it) {
-			all[0].What += " (until " + t.Since(it.Until) + ")"
+			all[0].What += " (until " + t.Plus(it.UntilFraction).Since(it.Until) + ")"
 		}
 		all[0].Hint = t.hints.take(it.Pos, "")
 		if it.Kind == sim.ItemElection {
@@ -149,7 +150,9 @@ func (t *runTeller) landed(it *sim.Item) (all []rows.Row) {
 	if i := slices.IndexFunc(t.waiting, func(x *sim.Played) bool { return isSameMove(x, m) }); i >= 0 {
 		t.waiting, row.Many = slices.Delete(t.waiting, i, i+1), ""
 		row.What += terse.Only(m.Fate.Due < it.At, " "+t.scheduled(m))
-		row.What += terse.Only(it.CommittedAt != 0, " (not committed until "+t.Since(it.CommittedAt)+")")
+	}
+	if it.CommittedAt != 0 && !t.run.NoMachines {
+		row.What, row.Many = row.What+" (not committed until "+t.Plus(it.CommittedFraction).Since(it.CommittedAt)+")", ""
 	}
 	if len(m.Via) > 0 && !t.run.NoMachines {
 		row.What, row.Many = row.What+t.Forwarded(m), ""

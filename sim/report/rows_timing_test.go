@@ -42,13 +42,12 @@ func TestEachViewShowsTheTimesOfARun(t *testing.T) {
 	}
 }
 
-func TestALimitReplacesTheTimeLineWithTheSlowestRow(t *testing.T) {
+func TestALimitAddsTheSlowestRow(t *testing.T) {
 	for _, expect := range []string{"", limitsBoth} {
 		run := reporttest.PlayOnMachines(t, threeNodesAnd+followsACrash+expect)
 		got, hasLimit := reporttest.Text(t, run, report.Options{}), expect != ""
-		hasLine, hasRow := strings.Contains(got, "\nTime "), strings.Contains(got, "\nSlowest ")
-		if hasLine == hasLimit || hasRow != hasLimit || (report.Remarks(run) == nil) != hasLimit {
-			t.Errorf("with %q: got the remarks %q and\n%s", expect, report.Remarks(run), got)
+		if hasRow := strings.Contains(got, "\nSlowest "); hasRow != hasLimit {
+			t.Errorf("with %q: got\n%s", expect, got)
 		}
 	}
 }

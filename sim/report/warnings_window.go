@@ -7,6 +7,7 @@ import (
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/explain/surprise"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -17,7 +18,7 @@ func (w warner) howToBeInTime(x *surprise.Surprise) string {
 	if x.Kind == surprise.ClosedEarly && longer != "" {
 		return "to keep the vote open, " + longer
 	}
-	when := "at " + w.ScriptTime(x.Ended.Sub(w.Scenario.Start))
+	when := "at " + w.ScriptTime(model.MillisOf(x.Ended.Sub(w.Scenario.Start)))
 	if w.InRows {
 		when = "on " + w.Since(x.Ended)
 	}

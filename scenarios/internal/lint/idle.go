@@ -72,7 +72,7 @@ func (p *Linter) needsAmendment(step int, c terms.Condition) bool {
 			continue
 		}
 		areTimed := at != nil && own.When == nil && own.Move.Version == 0
-		isLater := areTimed && (at.Min > own.At.Max || at.Min == own.At.Max && i > step)
+		isLater := areTimed && (at.Least() > own.At.Most() || at.Least() == own.At.Most() && i > step)
 		changesTerm := SetsTerm(m.Set, c.Test.Term) || slices.Contains(m.Drop, c.Test.Term)
 		if !isLater && changesTerm && c.Test.Holds(m.Set) {
 			return false

@@ -95,7 +95,7 @@ func (p *Parser) joint(s *model.Step, v syntax.Value) {
 // checkPlusTimes checks times such as +4d, which seem to count from another step or from a condition. Such a time is
 // misread if it comes before that of the step above. Of the others, the first gets a warning.
 func (p *Parser) checkPlusTimes(steps []syntax.Value) {
-	var above terms.Duration // the time of the last step that has one, after its cure
+	var above model.Millis // the time of the last step that has one, after its cure
 	isLater, isTold := false, false
 	for i, s := range p.Scenario.Script {
 		isLater = isLater || s.When != nil
@@ -105,8 +105,8 @@ func (p *Parser) checkPlusTimes(steps []syntax.Value) {
 		at, meant := steps[i].At("at"), *s.At
 		switch {
 		case !isLater || !strings.HasPrefix(at.Text, "+"):
-		case s.When == nil && s.At.Max < above:
-			meant = model.Span{Min: above + s.At.Min, Max: above + s.At.Max}
+		case s.When == nil && s.At.Most() < above:
+			meant = model.SpanOf(above+s.At.Least(), above+s.At.Most())
 			hint := fmt.Sprintf("to measure from that step, use at: %s; to keep the time, use at: %s",
 				p.writeSpan(meant), strings.TrimSpace(strings.ReplaceAll(at.Text, "+", "")))
 			p.Mislead(at.Pos, at.Path, hint, "%s is measured from the start of the run, so this step runs before the one above it", at.Text)
@@ -116,6 +116,6 @@ func (p *Parser) checkPlusTimes(steps []syntax.Value) {
 				`remove the sign if that is intended, or use "when" and "after" to measure from a move`, at.Text)
 			isTold = true
 		}
-		above, isLater = meant.Min, isLater || s.At.Max > 0
+		above, isLater = meant.Least(), isLater || s.At.Most() > 0
 	}
 }

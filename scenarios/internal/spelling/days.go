@@ -34,3 +34,18 @@ func Day(s string) (since terms.Duration, isWholeDay bool, err error) {
 	}
 	return 0, false, fmt.Errorf(`invalid day %s; use a form such as "day 3" or "day 3 12:00"`, quote(s))
 }
+
+var fractionOfClock = lazy.Compile(`:\d\d:\d\d[.,](\d{1,3})`)
+
+// ClockMillis returns the milliseconds of a day or a date with a time such as 12:00:01.5, which [Day] and [Date] leave out.
+func ClockMillis(s string) int64 {
+	if strings.Count(s, ":") < 2 { // the usual time needs no regular expression
+		return 0
+	}
+	m := fractionOfClock().FindStringSubmatch(s)
+	if m == nil {
+		return 0
+	}
+	n, _ := strconv.ParseInt((m[1] + "00")[:3], 10, 64) // only digits
+	return n
+}

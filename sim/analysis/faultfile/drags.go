@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"reflect"
 
-	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/edit"
 	"github.com/parley-sim/parley/scenarios/model"
@@ -15,19 +14,48 @@ import (
 // timing is the time and the length that a drag gives to a step.
 type timing struct {
 	step   int
-	at     terms.Duration
-	length *terms.Duration // nil: it has none
+	at     model.Millis
+	length *model.Millis // nil: it has none
 }
 
 // applyTo returns a step with this timing. An end that is a time stays a time.
 func (t timing) applyTo(step model.Step) model.Step {
-	step.At = &model.Span{Min: t.at, Max: t.at}
-	if step.Until != nil && t.length != nil {
-		step.Until = new(t.at + *t.length)
-	} else {
-		step.For, step.Until = t.length, nil
+	step.At = new(model.SpanOf(t.at, t.at))
+	switch {
+	case t.length == nil:
+		step.For, step.Until, step.EndFraction = nil, nil, 0
+	case step.Until != nil:
+		end := t.at + *t.length
+		step.Until, step.EndFraction = new(end.Whole()), end.Fraction()
+	default:
+		step.For, step.EndFraction = new(t.length.Whole()), t.length.Fraction()
 	}
 	return step
+}
+
+// lengthOf returns the value of a step's "for", or nil.
+func lengthOf(step *model.Step) *model.Millis {
+	if step.For == nil {
+		return nil
+	}
+	return new(model.MillisOf(*step.For) + step.EndFraction)
+}
+
+// exactTime returns the time to which a gesture takes something. A drag has whole seconds, so a time that stays in
+// its second keeps its fraction.
+func (g Gesture) exactTime(before model.Millis) model.Millis {
+	switch {
+	case g.typedTime != nil:
+		return *g.typedTime
+	case g.At == before.Whole():
+		return before
+	}
+	return model.MillisOf(g.At)
+}
+
+// typedDrag returns the drag that has the effect of a typed time.
+func typedDrag(do Action, step int, at model.Millis) Gesture {
+	return Gesture{Do: do, Step: step, At: at.Whole(), typedTime: &at}
 }
 
 var errTooShort = errors.New("a fault must end after it starts")
@@ -38,18 +66,18 @@ func (s Steps) timings(g Gesture) ([]timing, error) {
 		return nil, fmt.Errorf("unknown gesture %q", g.Do)
 	}
 	step, end := &s.Scenario.Script[g.Step], s.EndOf(g.Step)
-	from, to := g.At, end.At
+	from, to := g.exactTime(step.At.Least()), end.At
 	switch g.Do {
 	case Move:
-		to += g.At - step.At.Min
+		to += from - step.At.Least()
 	case End:
-		from, to = step.At.Min, g.At
+		from, to = step.At.Least(), g.exactTime(end.At)
 	}
 	keepsLength := g.Do == Move && end.Step < 0 && step.Until == nil || g.Do == Start && !step.HasEnd()
 	switch {
 	case g.Do != End && !end.Comes:
 		return []timing{{g.Step, from, nil}}, nil
-	case from == step.At.Min && to == end.At && end.Comes:
+	case from == step.At.Least() && to == end.At && end.Comes:
 		return nil, nil
 	case to <= from && g.Do != Move:
 		return nil, errTooShort
@@ -58,7 +86,7 @@ func (s Steps) timings(g Gesture) ([]timing, error) {
 	case end.Latest > 0 && to > end.Latest && from < end.Latest:
 		return nil, errors.New("this fault would be cut short by a step that also ends other faults; edit that step in the file")
 	case keepsLength:
-		return []timing{{g.Step, from, step.For}}, nil
+		return []timing{{g.Step, from, lengthOf(step)}}, nil
 	}
 	return []timing{{g.Step, from, new(to - from)}}, nil
 }
@@ -72,7 +100,8 @@ func (s Steps) drag(g Gesture) (*Changed, error) {
 	for _, t := range timings {
 		edits = append(edits, s.setAt(t.step, t.at)...)
 		old := s.Scenario.Script[t.step]
-		if now := t.applyTo(old); !reflect.DeepEqual(now.For, old.For) || !reflect.DeepEqual(now.Until, old.Until) {
+		endOf := func(x model.Step) []any { return []any{x.For, x.Until, x.EndFraction} }
+		if !reflect.DeepEqual(endOf(t.applyTo(old)), endOf(old)) {
 			edits = append(edits, s.setEnd(t))
 		}
 	}
@@ -91,7 +120,7 @@ func (s Steps) Dragged(g Gesture) (*model.Scenario, error) {
 	variant := *s.Scenario
 	variant.Script = replay.Keyed(variant.Script)
 	for _, t := range timings {
-		if t.at > variant.Longest() {
+		if t.at.RoundedUp() > variant.Longest() {
 			return nil, errors.New("that time is after the end of the run")
 		}
 		variant.Script[t.step] = t.applyTo(variant.Script[t.step])
@@ -100,12 +129,12 @@ func (s Steps) Dragged(g Gesture) (*model.Scenario, error) {
 }
 
 // setAt gives a step another time. A date stays a date, and a day a day.
-func (s Steps) setAt(step int, at terms.Duration) []edit.Edit {
-	if at == s.Scenario.Script[step].At.Min {
+func (s Steps) setAt(step int, at model.Millis) []edit.Edit {
+	if at == s.Scenario.Script[step].At.Least() {
 		return nil
 	}
 	notation := scenarios.NotationOf(s.Word(step, "at"))
-	return []edit.Edit{setKey(step, "at", s.Scenario.WriteTimeAs(notation, at))}
+	return []edit.Edit{setKey(step, "at", s.Scenario.WriteExactTimeAs(notation, at))}
 }
 
 // endKey returns the key under which a step has its end, or would get one.
@@ -120,9 +149,9 @@ func (s Steps) endKey(step int) string {
 func (s Steps) setEnd(t timing) edit.Edit {
 	key, value := s.endKey(t.step), ""
 	if now := t.applyTo(s.Scenario.Script[t.step]); now.Until != nil {
-		value = s.ending(scenarios.NotationOf(s.Word(t.step, key)), *now.Until)
+		value = s.ending(scenarios.NotationOf(s.Word(t.step, key)), s.ownEnd(&now))
 	} else if now.For != nil {
-		value = Duration(*now.For)
+		value = lengthOf(&now).YAML()
 	}
 	return setKey(t.step, key, value)
 }
@@ -138,7 +167,7 @@ func (s Steps) typedForUntil(g Gesture) (*Changed, error) {
 		return nil, err
 	}
 	if now := &c.Scenario.Script[g.Step]; isFixed(now) && now.HasEnd() {
-		return s.Apply(Gesture{Do: End, Step: g.Step, At: s.ownEnd(now)})
+		return s.Apply(typedDrag(End, g.Step, s.ownEnd(now)))
 	}
 	return c, nil
 }
@@ -167,9 +196,9 @@ func (s Steps) typed(g Gesture) (*Changed, error) {
 	}
 	switch now := &c.Scenario.Script[g.Step]; {
 	case g.Do == TypeAt && !now.IsDrawn():
-		return s.Apply(Gesture{Do: Move, Step: g.Step, At: now.At.Min})
+		return s.Apply(typedDrag(Move, g.Step, now.At.Least()))
 	case g.Do == TypeFor && now.HasEnd():
-		return s.Apply(Gesture{Do: End, Step: g.Step, At: s.ownEnd(now)})
+		return s.Apply(typedDrag(End, g.Step, s.ownEnd(now)))
 	}
 	return c, nil
 }

@@ -38,13 +38,13 @@ func (f *File) pinned(seed int64, script []model.Step, wanted func(index int) bo
 			continue
 		}
 		at, after := policy.DrawStep(seed, step, i)
-		if step.At != nil && step.At.Min != step.At.Max {
-			step.At = &model.Span{Min: at, Max: at}
-			edits = append(edits, Set(f.Scenario.WriteTime(at), pathOf(i, "at")...))
+		if step.At != nil && step.At.IsRange() {
+			step.At = new(model.SpanOf(at, at))
+			edits = append(edits, Set(f.Scenario.WriteExactTime(at), pathOf(i, "at")...))
 		}
-		if step.After.Min != step.After.Max {
-			step.After = model.Span{Min: after, Max: after}
-			edits = append(edits, Set(Duration(after), pathOf(i, "after")...))
+		if step.After.IsRange() {
+			step.After = model.SpanOf(after, after)
+			edits = append(edits, Set(after.YAML(), pathOf(i, "after")...))
 		}
 	}
 	return f.editedTo(script, edits...)

@@ -1,8 +1,13 @@
 package faultfile
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/parley-sim/parley/scenarios/model"
+)
 
 func TestHowTheFirstStepEnds(t *testing.T) {
+	const day = 86400 * model.Second
 	never := Ending{Step: -1}
 	own := func(step int) Ending { return Ending{Comes: true, At: 4 * day, Step: step, IsOwn: true} }
 	for _, c := range []struct {

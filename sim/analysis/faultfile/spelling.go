@@ -65,15 +65,16 @@ func (s Steps) planName(id string) string {
 // closing writes when a vote with a fixed end closes.
 func (s Steps) closing(v Vote, since terms.Duration) string {
 	written, _ := s.Places.Written(v.Path("window")...)
-	return s.ending(cmp.Or(scenarios.NotationOf(written.Word), model.AsDate), since)
+	return s.ending(cmp.Or(scenarios.NotationOf(written.Word), model.AsDate), model.MillisOf(since))
 }
 
 // ending writes when something ends. A day alone means its end.
-func (s Steps) ending(notation model.Notation, since terms.Duration) string {
-	if at := s.Scenario.Start.Add(since); notation != model.AsOffset && at == s.Scenario.Charter.Zone.Midnight(at) {
-		since -= terms.Day
+func (s Steps) ending(notation model.Notation, since model.Millis) string {
+	at := s.Scenario.Start.Add(since.Whole())
+	if isMidnight := since.Fraction() == 0 && at == s.Scenario.Charter.Zone.Midnight(at); isMidnight && notation != model.AsOffset {
+		since -= model.MillisOf(terms.Day)
 	}
-	return s.Scenario.WriteTimeAs(notation, since)
+	return s.Scenario.WriteExactTimeAs(notation, since)
 }
 
 // LengthWord returns how long a fault lasts by itself, as a value of "for", or "" if its step does not say.
@@ -82,8 +83,8 @@ func (s Steps) LengthWord(index int) string {
 	case step.Until == nil || s.endKey(index) == "for":
 		return s.Word(index, "for")
 	case isFixed(step):
-		return Duration(*step.Until - step.At.Min)
+		return (s.ownEnd(step) - step.At.Least()).YAML()
 	default:
-		return s.ending(max(model.AsDay, scenarios.NotationOf(s.Word(index, "until"))), *step.Until)
+		return s.ending(max(model.AsDay, scenarios.NotationOf(s.Word(index, "until"))), s.Scenario.FaultEnd(step, 0))
 	}
 }

@@ -150,7 +150,7 @@ func (w *Sweep) hasRandomFaults() bool {
 // drawsFromSeed reports whether any time in the scenario is random, so that it depends on the seed.
 // This is so if the script, an expectation or a policy has a range such as 1d..2d.
 func drawsFromSeed(s *model.Scenario) bool {
-	drawn := func(x *model.Span) bool { return x != nil && x.Max > x.Min }
+	drawn := func(x *model.Span) bool { return x != nil && x.IsRange() }
 	return slices.ContainsFunc(s.Script, func(x model.Step) bool { return drawn(x.At) || drawn(&x.After) }) ||
 		slices.ContainsFunc(s.Expect, func(x model.Expectation) bool { return drawn(x.At) }) ||
 		slices.ContainsFunc(s.Parties, func(p model.Party) bool { return p.Policy != nil && drawn(&p.Policy.RepliesIn) })

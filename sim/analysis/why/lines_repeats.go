@@ -74,7 +74,7 @@ func (f *changeFinder) drawnTimes(first int, rounds []model.Step, isKept map[str
 		if step := &rounds[i]; step.IsDrawn() && !isKept[step.Text] {
 			at, _ := policy.DrawStep(f.options.Seed, step, first+i)
 			path := []string{"script", strconv.Itoa(first + i), "at"}
-			edits = append(edits, edit.Edit{Path: path, Values: []string{f.scenario.WriteTime(at)}})
+			edits = append(edits, edit.Edit{Path: path, Values: []string{f.scenario.WriteExactTime(at)}})
 		}
 	}
 	return edits

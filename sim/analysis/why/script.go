@@ -24,7 +24,7 @@ func (f *changeFinder) addScript() {
 				text := f.words.List(f.makersOf(i)) + " had " + participles[m.Verb] + f.subjectOf(m) + " unconditionally" + f.dayOfStep(i)
 				f.addChange(KindCondition, text, removeKey("script", strconv.Itoa(i), "if").as(func(v *variant) { v.move(i).If = nil })).Capitals = f.makersOf(i)
 			}
-			if s.At != nil && s.At.Min == s.At.Max && len(s.By) == 1 && (f.goal.Name != "kept" && f.goal.Name != "longer" || m.Verb == terms.VerbExtend) {
+			if s.At != nil && !s.At.IsRange() && len(s.By) == 1 && (f.goal.Name != "kept" && f.goal.Name != "longer" || m.Verb == terms.VerbExtend) {
 				f.addOtherTimes(i, s)
 			}
 		}
@@ -88,7 +88,7 @@ func (f *changeFinder) subjectOf(m *terms.Move) string {
 func (f *changeFinder) addOtherTimes(step int, s *model.Step) {
 	for size, d := range shifts {
 		for _, at := range []terms.Duration{s.At.Min - d, s.At.Min + d} {
-			if at < 0 || at > f.scenario.Horizon {
+			if at < 0 || at > f.scenario.Horizon || at == f.scenario.Horizon && s.At.HasFraction() {
 				continue
 			}
 			way := "later"
@@ -96,7 +96,8 @@ func (f *changeFinder) addOtherTimes(step int, s *model.Step) {
 				way = "earlier"
 			}
 			text := fmt.Sprintf("had %s%s %s %s%s", participles[s.Move.Verb], f.subjectOf(s.Move), d.Words(), way, f.dayText(f.scenario.Start.Add(at)))
-			e := setKey(f.scenario.WriteTime(at), "script", strconv.Itoa(step), "at").as(func(v *variant) { v.Script[step].At = &model.Span{Min: at, Max: at} })
+			exact := model.MillisOf(at) + s.At.MinFraction
+			e := setKey(f.scenario.WriteExactTime(exact), "script", strconv.Itoa(step), "at").as(func(v *variant) { v.Script[step].At = new(model.SpanOf(exact, exact)) })
 			c := f.addChangeBy(KindTime, []string{s.By[0]}, text, e)
 			c.target, c.extent, c.newTime, c.onlySingle = fmt.Sprintf("at/%d/", step), size, f.scenario.Start.Add(at), true
 		}

@@ -53,7 +53,7 @@ func (x *shrinker) caseOf(faults []model.Step) *SmallCase {
 		f := NeededFault{Line: step.Pos.Line, Text: prose.OneLine(step.Text), Leader: step.Fault.Leader}
 		if step.At != nil {
 			at, _ := policy.DrawStep(x.base.Seed, &step, 0) // the step has its key
-			f.At = s.WriteTime(at)
+			f.At = s.WriteExactTime(at)
 		}
 		c.Faults = append(c.Faults, f)
 	}

@@ -31,7 +31,7 @@ func Place(script []model.Step, added *model.Step) int {
 		return place
 	}
 	canPass := func(step *model.Step) bool {
-		return !step.IsDrawn() && (step.At == nil || step.At.Min > added.At.Min)
+		return !step.IsDrawn() && (step.At == nil || step.At.Least() > added.At.Least())
 	}
 	for place > 0 && canPass(&script[place-1]) {
 		place--

@@ -26,7 +26,7 @@ func (t *Talks) restsOn() []doc.Block {
 		items = append(items, doc.In(doc.Plain, strings.Join(filled(sentences...), " ")))
 	}
 	drawn := slices.ContainsFunc(t.s.Script, func(x model.Step) bool {
-		return x.Move != nil && (x.At != nil && x.At.Min != x.At.Max || x.After.Min != x.After.Max)
+		return x.Move != nil && x.IsDrawn()
 	})
 	if t.hasHistory() {
 		add("The moves"+terse.Only(t.hasDates(), " and their dates")+" come from the scenario.",

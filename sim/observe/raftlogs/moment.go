@@ -27,19 +27,7 @@ type Node struct {
 	log             map[uint64]uint64 // the Raft term of each entry, by index
 	unconfirmed     map[uint64]bool   // the indexes of the entries that a leader's snapshot covers, and may contradict
 	lastRead        *node.Log         // see sharedLog; nil if the log has changed since, other than by growing
-	ledWhenCutOff   bool
 }
-
-// SetCutOff notes whether the node is unable to record a move.
-func (n *Node) SetCutOff(isCutOff bool) {
-	if !n.CutOff {
-		n.ledWhenCutOff = n.Role == "Leader"
-	}
-	n.CutOff = isCutOff
-}
-
-// IsCutOffLeader reports whether the node is cut off, and was the leader when that began. It may have stepped down since.
-func (n *Node) IsCutOffLeader() bool { return n.CutOff && n.ledWhenCutOff }
 
 // Moves returns how many moves the node has applied. One that is down keeps those that it had, unless its disk is lost.
 func (n *Node) Moves() int {
@@ -87,16 +75,6 @@ func (m *Moment) Introduce(e node.LogEntry) {
 	m.follow(e)
 }
 
-// WasStored reports whether any node has ever had a move in its log.
-func (m *Moment) WasStored(move node.LogMove) bool {
-	for _, e := range m.contents {
-		if slices.Contains(e.Moves, move) {
-			return true
-		}
-	}
-	return false
-}
-
 // Apply notes that a node has applied its log up to an index.
 func (m *Moment) Apply(n *Node, index uint64) {
 	moves := sort.Search(len(m.record), func(i int) bool { return m.record[i].Index > index })
@@ -127,7 +105,7 @@ func (n *Node) Stop() {
 		n.before.applied, n.before.commit = n.applied, n.commit
 	}
 	n.Role, n.applied, n.commit = "", 0, 0
-	n.ledWhenCutOff, n.Paused = false, false
+	n.Paused = false
 }
 
 // Advance notes the node's Raft term and commit index.

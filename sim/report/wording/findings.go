@@ -85,7 +85,7 @@ func (w Words) expected(e *model.Expectation) string {
 		clause = "it is not true that " + clause
 	}
 	if e.At != nil {
-		clause = "on " + w.When(w.Zone().Add(w.Charter.Start, e.At.Min)) + ": " + clause
+		clause = "on " + w.Plus(e.At.MinFraction).When(w.Zone().Add(w.Charter.Start, e.At.Min)) + ": " + clause
 	}
 	return clause
 }

@@ -51,7 +51,7 @@ func TestPrintedNamesAndDaysCanBeTyped(t *testing.T) {
 			if step := got.Script[0]; step.At.Min != since || step.By[0] != capital || step.Move.Plan != plan {
 				t.Errorf("seed %d: %s by %s is read as %s", seed, typed, name, step.Text)
 			}
-			if when, err := w.ReadTime(typed); when != at || got.Notation != scenarios.NotationOf(typed) {
+			if when, _, err := w.ReadTime(typed); when != at || got.Notation != scenarios.NotationOf(typed) {
 				t.Errorf("seed %d: --when %s is %v, %v, in notation %d", seed, typed, when, err, got.Notation)
 			}
 		}
@@ -89,7 +89,7 @@ func TestTimesShowSecondsExactlyIfTheFileUsesThem(t *testing.T) {
 			}
 			w := wording.WordsIn(s)
 			for _, shown := range []string{w.When(at), fmt.Sprintf("Day %d · %s", w.Day(at), w.Clock(at))} {
-				if got, err := w.ReadTime(shown); got != want {
+				if got, _, err := w.ReadTime(shown); got != want {
 					t.Errorf("%s: %q is read as %v (%v), want %v", line, shown, got, err, want)
 				}
 			}

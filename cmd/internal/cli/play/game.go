@@ -46,9 +46,10 @@ type Game struct {
 	Now  terms.Instant // after At.Now if time was skipped; while the game goes to a time, that time
 	Rows *report.Stream
 
-	goal goal
-	then string     // see Step.Then
-	past *sim.Pause // where the run stood that had to begin again; nil once the new one is there
+	goal    goal
+	then    string        // see Step.Then
+	typedAt terms.Instant // of the last typed step
+	past    *sim.Pause    // where the run stood that had to begin again; nil once the new one is there
 }
 
 // goal is where a game stands next.
@@ -92,7 +93,6 @@ func opened(s *model.Scenario) *model.Scenario {
 }
 
 func (g *Game) pause(at *sim.Pause) error {
-	isPastGoal := g.goal == someTime && at.Now > g.Now
 	g.At, g.Now = at, max(g.Now, at.Now)
 	if err := g.begin(); err != nil {
 		return err
@@ -112,9 +112,6 @@ func (g *Game) pause(at *sim.Pause) error {
 	if g.goal == theEnd || isOnItsWay && !g.IsOver() {
 		return nil
 	}
-	if isPastGoal {
-		g.Player.Print("Continued past the requested time: a run cannot pause right after a fault with \"settle: false\".\n")
-	}
 	g.stopAtEnd()
 	for g.goal = reached; g.goal == reached; {
 		if err := g.turn(); err != nil {
@@ -133,7 +130,7 @@ func (g *Game) turn() error {
 	g.then = ""
 	madeText := func(e terms.Entry) bool {
 		isOffer := e.Move.Verb == terms.VerbPropose || e.Move.Verb == terms.VerbAmend
-		return isOffer && e.Move.Time == g.Now && !e.Result.Refused
+		return isOffer && e.Move.Time >= g.typedAt && !e.Result.Refused
 	}
 	switch {
 	case keys == "":
@@ -253,7 +250,7 @@ func (g *Game) Type(step Step) error {
 		return err
 	}
 	g.Script, g.Now, g.goal = script, at, someTime
-	g.then = step.Then
+	g.then, g.typedAt = step.Then, at
 	if g.At.Add(script.Played) != nil {
 		g.goal = thePresent
 		what := "how the scenario runs"

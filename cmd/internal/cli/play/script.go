@@ -137,7 +137,7 @@ func (s *Script) pinnedTimes(kept *model.Scenario) (edits []edit.Edit) {
 		}
 		keptAt, keptAfter := policy.DrawStep(s.Seed, &kept.Script[i], i)
 		if keptAt != at {
-			pin(i, "at", kept.WriteTime(at))
+			pin(i, "at", kept.WriteExactTime(at))
 		}
 		if keptAfter != after {
 			pin(i, "after", after.String())

@@ -63,7 +63,7 @@ func rewritten(file []byte, r *sim.Report, scope Scope) (string, error) {
 		if isMoved && step.At != nil {
 			edits = append(edits, edit.Edit{Path: []string{"script", strconv.Itoa(i), "at"}, Values: []string{at.String()}})
 		}
-		if isMoved && step.After.Max > step.After.Min || step.DrawsByLine {
+		if isMoved && step.After.IsRange() || step.DrawsByLine {
 			edits = append(edits, edit.Edit{Path: []string{"script", strconv.Itoa(i), "after"}, Values: []string{after.String()}})
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cli/inputs"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
@@ -30,32 +31,32 @@ func logOfFile(e *console.Env, c *cli.Context) error {
 		return err
 	}
 	r := played.Report
-	at, when, err := momentOfLog(c, r)
+	at, fraction, when, err := momentOfLog(c, r)
 	if err != nil {
 		return err
 	}
-	view := report.LogViewAt(r, events, at)
+	view := report.LogViewWithin(r, events, at, fraction)
 	keepEntries(c, view)
 	head := e.Wrap(c, text.OneLine(fmt.Sprintf("%s · seed %d · %s", r.Scenario.ID, r.Seed, when)))
 	return e.Output(c, showLogs(r.Scenario.ID, latestLeader(view), view), head+"\n\n"+view.Table(e.Style(c), 0))
 }
 
 // momentOfLog returns the time of --when, also in words.
-func momentOfLog(c *cli.Context, r *sim.Report) (terms.Instant, string, error) {
+func momentOfLog(c *cli.Context, r *sim.Report) (terms.Instant, model.Millis, string, error) {
 	words, start := wording.WordsIn(r.Scenario), r.Scenario.Start
 	end := start.Add(r.Horizon())
 	if !c.IsSet("when") {
-		return end + 1, "at the end of the run", nil
+		return end + terms.Instant(terms.Minute), 0, "at the end of the run", nil
 	}
-	at, err := words.ReadTime(c.String("when"))
+	at, fraction, err := words.ReadTime(c.String("when"))
 	if err != nil {
-		return 0, "", console.Usagef("log: --when: %v", err)
+		return 0, 0, "", console.Usagef("log: --when: %v", err)
 	}
-	if at < start || at > end {
+	if at < start || at > end || at == end && fraction > 0 {
 		span := text.OneLine(words.When(start) + " to " + words.When(end))
-		return 0, "", console.Usagef("log: --when %q is outside the run; use a time from %s", c.String("when"), span)
+		return 0, 0, "", console.Usagef("log: --when %q is outside the run; use a time from %s", c.String("when"), span)
 	}
-	return at, words.When(at), nil
+	return at, fraction, words.Plus(fraction).When(at), nil
 }
 
 // keepEntries leaves in the logs what --last and --to ask for.

@@ -36,7 +36,7 @@ func (s *submission) describe(acts []act) string {
 	if first.step.IsDrawn() {
 		when = "at a random time"
 	} else if first.step.When == nil {
-		when = "on " + day(&sim.Report{Scenario: s.mine}, s.mine.Start.Add(first.time()))
+		when = "on " + day(&sim.Report{Scenario: s.mine}, s.mine.Start.Add(first.time().Whole()))
 	}
 	return fmt.Sprintf("%s (%s) %s", verb, text.Join(slices.Compact(targets), "and"), when)
 }

@@ -82,7 +82,7 @@ func withLengths(f *faultfile.File, lines []scriptLine, _ *rand.Rand) []scriptLi
 	script := f.Scenario.Script
 	for i, step := range script {
 		end := f.EndOf(i)
-		isThen := func(x model.Step) bool { return x.At != nil && x.At.Min == end.At }
+		isThen := func(x model.Step) bool { return x.At != nil && x.At.Least() == end.At }
 		if end.IsOwn && slices.IndexFunc(script, isThen) == end.Step {
 			lines[i]["for"], lines[end.Step] = faultfile.Duration(end.At-step.At.Min), nil
 		}

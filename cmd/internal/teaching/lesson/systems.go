@@ -224,7 +224,7 @@ func withOneMoreFailure(s *submission) (all []variant) {
 	acts := actsOf(s.mine.Script, s.mine)
 	for i, a := range acts {
 		if a.kind == model.FaultWipe && !slices.ContainsFunc(acts[:i], a.isLike) {
-			failure := []exercises.Line{{"at": (a.time() + terms.Minute).String(), "wipe": "kyiv"}, {"at": "5d12h", "restart": "kyiv"}}
+			failure := []exercises.Line{{"at": (a.time().Whole() + terms.Minute).String(), "wipe": "kyiv"}, {"at": "5d12h", "restart": "kyiv"}}
 			all = append(all, s.variant(&exercises.Test{}, exercises.Run{Add: failure}))
 		}
 	}

@@ -32,7 +32,7 @@ func everyOutput(t *testing.T, run *report.Run) string {
 	warnings, _ := report.Warnings(run, nil)
 	values := []any{
 		report.JSON(two), report.JSON([]report.Run{*version}), report.Bargaining(run), report.Machines(run), report.Plans(run),
-		report.Captions(run), report.Remarks(run), report.Preface(run), report.OwnLimits(run),
+		report.Captions(run), report.Preface(run), report.OwnLimits(run),
 		report.OutgoingOf(run).String(), report.WhyUnfinished(run),
 		warnings, run.AboutMachines(0), report.TellApart(two)[1].Seed, report.WithoutIDs(run)[0].Seed,
 		report.NewStream(run.Report, o).End(run, ""), htmlpage.Film(traced),

@@ -104,7 +104,7 @@ func handleOf(steps faultfile.Steps, i int) handle {
 	step, end := &steps.Scenario.Script[i], steps.EndOf(i)
 	h := handle{
 		Line: step.Pos.Line, Verb: faultfile.VerbOf(step), IsFault: step.Fault != nil,
-		AtWord: steps.Word(i, "at"), ForWord: steps.LengthWord(i), Ender: end.Step, LatestEnd: int64(end.Latest),
+		AtWord: steps.Word(i, "at"), ForWord: steps.LengthWord(i), Ender: end.Step, LatestEnd: int64(end.Latest.Whole()),
 		Nodes: append([]string{}, faultfile.NodesOf(step)...), Verbs: []string{}, Locked: map[faultfile.Action]string{},
 	}
 	h.IsOneWay = faultfile.IsOneWay(step)
@@ -113,7 +113,7 @@ func handleOf(steps faultfile.Steps, i int) handle {
 		h.At = int64(step.At.Min)
 	}
 	if end.Step >= 0 {
-		h.ForWord = faultfile.Duration(end.At - step.At.Min)
+		h.ForWord = (end.At - step.At.Least()).YAML()
 	}
 	h.IsUntil = step.Until != nil && scenarios.NotationOf(h.ForWord) >= model.AsDay
 	if m := step.Move; m != nil {

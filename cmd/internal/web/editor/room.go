@@ -50,13 +50,14 @@ func (q *question) timeOf(g *faultfile.Gesture) terms.Duration {
 	if g.Typed == "" || g.Do != faultfile.Add && g.Do != faultfile.TypeAt {
 		return g.At + g.For
 	}
-	at, err := wording.WordsIn(q.s).ReadTime(g.Typed)
+	at, fraction, err := wording.WordsIn(q.s).ReadTime(g.Typed)
 	if err != nil || at < q.s.Start { // the parser reads a range, and explains a mistake
 		return 0
 	}
-	_, notLength := scenarios.ReadLength(g.Typed)
+	whole, _ := scenarios.ReadFraction(g.Typed)
+	_, notLength := scenarios.ReadLength(whole)
 	if _, notDate := scenarios.ReadInstant(g.Typed); notLength != nil && notDate != nil {
-		g.Typed = q.s.WriteTime(at.Sub(q.s.Start))
+		g.Typed = q.s.WriteExactTime(model.MillisOf(at.Sub(q.s.Start)) + fraction)
 	}
 	length, _ := scenarios.ReadDuration(g.TypedFor)
 	return at.Sub(q.s.Start) + length

@@ -227,7 +227,7 @@ func (d *drops) lengths() (all []terms.Duration) {
 		return nil
 	}
 	if end := d.steps.EndOf(i); end.Comes {
-		return []terms.Duration{end.At - script[i].At.Min}
+		return []terms.Duration{(end.At - script[i].At.Least()).Whole()}
 	}
 	if m := script[i].Move; m != nil {
 		for _, v := range d.steps.VotesOn(m.Plan) {

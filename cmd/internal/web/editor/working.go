@@ -87,7 +87,7 @@ func alone(s *model.Scenario, plan string) *model.Scenario {
 		return s
 	}
 	if d := &s.Plan(plan).Draft; len(d.Requires)+len(d.Steps)+len(d.LongestOf) == 0 && !s.Bargains() && !slices.ContainsFunc(s.Script, func(x model.Step) bool {
-		return x.Move == nil || x.Move.Verb != terms.VerbPropose || x.When != nil || x.At == nil || x.At.Min != x.At.Max
+		return x.Move == nil || x.Move.Verb != terms.VerbPropose || x.When != nil || x.At == nil || x.At.IsRange()
 	}) {
 		s.Script = slices.DeleteFunc(s.Script, func(x model.Step) bool {
 			return x.Move.Plan != plan && (s.Plan(x.Move.Plan).Working || !isAsked(&s.Charter, d, x.By[0])) // its own paper tells what suits a party

@@ -41,11 +41,6 @@ func filmOf(run *Run) filmRun {
 			f.Caveat = ""
 		}
 	}
-	if run.Report != nil {
-		withSource := run.forReport()
-		withSource.Source = string(run.Text)
-		f.Caveat = strings.TrimSpace(f.Caveat + " " + strings.Join(report.Remarks(withSource), " "))
-	}
 	if run.For != "" {
 		f.Title += " · for " + wording.WordsIn(s).Name(run.For)
 	}

@@ -1,0 +1,214 @@
+package sim_test
+
+import (
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/report"
+	"github.com/parley-sim/parley/sim/simtest/depth"
+)
+
+// timedFile is a drawn script. Each of its times is a number of milliseconds in angle brackets.
+type timedFile struct {
+	text string
+	last int // the time of its last step
+}
+
+var timeInBrackets = regexp.MustCompile(`<\d+>`)
+
+// drawTimedFile draws a script whose times are multiples of a unit, in milliseconds.
+func drawTimedFile(seed, unit int) timedFile {
+	r := rand.New(rand.NewPCG(uint64(seed), 256))
+	ids := []string{"a", "b", "c", "d", "e"}[:3+2*r.IntN(2)]
+	length := func(most int) int { return unit * (1 + r.IntN(most)) }
+	f := timedFile{text: fmt.Sprintf("format: 2\nscenario: timed\nseed: %d\ncapitals: [%s]\nmachines: {pre_vote: %t}\n", seed,
+		strings.Join(ids, ", "), unit > 1 || r.IntN(4) > 0)}
+	f.text += fmt.Sprintf("procedure: {rule: majority, window: %ds}\nscript:\n", max(1, length(6000/min(unit, 300))/1000))
+	f.text += "  - {at: <0>, propose: truce, terms: {zone: wide}, by: a}\n"
+	f.text += fmt.Sprintf("  - {when: {recorded: say}, after: <%d>, consent: truce, by: c}\n", length(500/min(unit, 100)))
+	for range 3 + r.IntN(8) {
+		if r.IntN(4) > 0 {
+			f.last += length(1500 / min(unit, 300))
+		}
+		order := r.Perm(len(ids))
+		x, y, lasts := ids[order[0]], ids[order[1]], fmt.Sprintf(", for: <%d>", length(2500/min(unit, 500)))
+		steps := []string{
+			"say: Hello, by: " + x, "say: Once, retry: false, by: " + x, "consent: truce, by: [b, c]", "read: " + x, "chair: " + x,
+			"snapshot: " + x, "crash: leader" + lasts, "crash: " + x + lasts, "pause: " + x + lasts, "isolate: leader" + lasts,
+			"isolate: " + x + lasts, fmt.Sprintf("cut: [%s, %s]%s", x, y, lasts), fmt.Sprintf("slow: [%s, %s], by: 150ms%s", x, y, lasts),
+			"drop: everything, rate: 20%" + lasts,
+		}
+		f.text += fmt.Sprintf("  - {at: <%d>, %s}\n", f.last, steps[r.IntN(len(steps))])
+	}
+	return f
+}
+
+// spelled writes each time of the file with a function.
+func (f timedFile) spelled(write func(ms int) string) string {
+	return timeInBrackets.ReplaceAllStringFunc(f.text, func(s string) string {
+		var ms int
+		_, _ = fmt.Sscanf(s, "<%d>", &ms)
+		return write(ms)
+	})
+}
+
+func inMilliseconds(ms int) string { return fmt.Sprint(ms, "ms") }
+
+func inSeconds(ms int) string { return fmt.Sprintf("%d.%03d0 seconds", ms/1000, ms%1000) }
+
+func playWith(t *testing.T, s *model.Scenario, o sim.Options) *sim.Report {
+	t.Helper()
+	r, err := sim.PlayVariant(t.Context(), s, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+func TestOneClock(t *testing.T) {
+	for seed := range depth.Cases(400) {
+		f := drawTimedFile(seed, 1)
+		text := f.spelled(inMilliseconds)
+		plain := playWith(t, parseText(t, text), sim.Options{})
+		if !plain.ChecksHeld() {
+			t.Errorf("a check failed: %+v\n%s", plain.Checks, text)
+		}
+		if problem := lateFault(plain); problem != "" {
+			t.Errorf("%s\n%s", problem, text)
+		}
+
+		r := rand.New(rand.NewPCG(uint64(seed), 1))
+		other := f.spelled(inSeconds) + "expect:\n"
+		for range 12 {
+			other += fmt.Sprintf("  - {at: %dms, node: a, role: leader}\n", r.IntN(f.last+6000))
+		}
+		var events []sim.Event
+		watched := playWith(t, parseText(t, other), sim.Options{Watch: func(e sim.Event) { events = append(events, e) }})
+		if watched.TraceHash != plain.TraceHash || watched.RecordHash != plain.RecordHash {
+			t.Errorf("other spellings, or expectations, have changed the run\n%s", other)
+		}
+		for i, e := range watched.Scenario.Expect {
+			view := report.LogViewWithin(watched, events, watched.Scenario.Start.Add(e.At.Min), e.At.MinFraction)
+			if role := view.Nodes[0].State; (role == "leader") != watched.Findings[i].Held {
+				t.Errorf("at %v, the log has the role %q, but the expectation found %s\n%s", e.At, role, watched.Findings[i].Found, other)
+			}
+		}
+	}
+}
+
+// lateFault compares the Raft time between two faults or repairs with the time that the script has between them.
+// After three seconds the nodes can be quiet, and the rest of the time is then skipped.
+func lateFault(r *sim.Report) string {
+	faults := slices.DeleteFunc(slices.Clone(r.Timeline), func(it sim.Item) bool { return it.Kind != sim.ItemFault })
+	const slack = time.Millisecond // the goroutines of a node take a moment to end
+	for i := 1; i < len(faults); i++ {
+		a, b := &faults[i-1], &faults[i]
+		want, got := (model.MillisOf(b.At.Sub(a.At)) + b.Fraction - a.Fraction).Duration(), b.RaftAt-a.RaftAt
+		if got > want+slack || got < min(want, 3*time.Second)-slack {
+			return fmt.Sprintf("the nodes ran for %v between %q and %q, want %v", got, a.Text, b.Text, want)
+		}
+	}
+	return ""
+}
+
+// The hashes are those of release 0.22.0. The moves of the first second take longer than that second.
+func TestFileWithoutFaultsKeepsItsTrace(t *testing.T) {
+	r := playText(t, `format: 2
+scenario: busy
+capitals: [a, b, c, d, e]
+procedure: {rule: unanimous, window: 2s}
+script:
+  - {at: 0s, propose: truce, terms: {zone: wide}, by: a}
+`+strings.Repeat("  - {at: 0s, say: Hello, by: everyone}\n", 8)+`  - {at: 1s, consent: truce, by: [b, c, d]}
+  - {at: 2s, consent: truce, by: e}
+  - {at: 3s, say: Done, by: a, repeat: 5, every: 1s}
+expect: [{at: 1s, recorded: consent, by: d}]
+`)
+	if got, want := fmt.Sprintf("%016x %x", r.TraceHash, r.RecordHash[:4]), "75f03527fd7b1452 78d51eec"; got != want || !r.Held() {
+		t.Errorf("got the hashes %s and %+v, want %s", got, r.Findings, want)
+	}
+}
+
+func TestModelAgreesWithRaftWhereItAnswers(t *testing.T) {
+	answered := 0
+	for seed := range depth.Cases(600) {
+		text := drawTimedFile(seed, []int{1, 1000, 20_000, 60_000, 60_000, 60_000}[seed%6]).spelled(inMilliseconds)
+		s := parseText(t, text)
+		program, err := sim.Compile(s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		modelled, err := program.PlayFaults(s.Seed)
+		if errors.Is(err, sim.ErrNeedsRaft) {
+			continue
+		}
+		answered++
+		if got, want := movesIn(modelled), movesIn(playWith(t, s, sim.Options{})); !slices.Equal(got, want) {
+			t.Errorf("the model has recorded\n%q\nand Raft\n%q\n%s", got, want, text)
+		}
+	}
+	if answered == 0 {
+		t.Error("the model has answered for no script")
+	}
+}
+
+func movesIn(r *sim.Report) (all []string) {
+	for _, it := range r.Timeline {
+		if it.Kind == sim.ItemMove {
+			all = append(all, fmt.Sprint(it.At, it.Move.Capital, it.Move.Verb, it.Move.Code))
+		}
+	}
+	return all
+}
+
+var (
+	faultInStory = regexp.MustCompile(`(?m)^  - \{at: [^,]+, (crash|pause|isolate|cut|partition|slow): .*\n`)
+	shortLength  = regexp.MustCompile(`for: \d+ms`)
+)
+
+// Each story must also fail without its event or, if it expects no election, with a fault of five seconds.
+func TestStoriesOfTheClock(t *testing.T) {
+	files, _ := filepath.Glob("testdata/clock/*.yaml")
+	if len(files) == 0 {
+		t.Fatal("no stories")
+	}
+	for _, file := range files {
+		raw, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		story := strings.ReplaceAll(string(raw), "\r", "")
+		broken := faultInStory.ReplaceAllString(story, "  - {at: 1s, say: Nothing happens, by: birch}\n")
+		if shortLength.MatchString(story) {
+			broken = shortLength.ReplaceAllString(story, "for: 5s")
+		}
+		for seed := range int64(max(2, depth.Cases(10))) {
+			o := sim.Options{Seed: new(seed + 1)}
+			if r := playWith(t, parseText(t, story), o); !r.Held() {
+				t.Errorf("%s with seed %d: got %+v", file, *o.Seed, r.Findings)
+			}
+			if playWith(t, parseText(t, broken), o).Held() {
+				t.Errorf("%s with seed %d also holds as\n%s", file, *o.Seed, broken)
+			}
+		}
+	}
+}
+
+// The loss keeps the nodes running for a minute, in which the leader's pause between two tries grows to ten seconds.
+// If the wait after the heal ended before that, the wiped node would never get its vote back.
+func TestALeadersBackoffDoesNotUseUpTheWaitAfterARepair(t *testing.T) {
+	s, text := drawFile(t, 7)
+	if r := playWith(t, s, sim.Options{}); r.Raft.Leader == "" || r.NoQuorum {
+		t.Errorf("the run ends without a leader\n%s", text)
+	}
+}
