@@ -40,7 +40,10 @@ func (n *Node) carryOut(ctx context.Context, q *request) reply {
 		}
 	}
 	var err error
-	if a.Index, err = n.readIndex(ctx); err != nil {
+	isOwnNumber := n.cfg.LeaderKnowsNumber && q.Kind == kindNumber && len(q.Via) == 0
+	if p := n.Progress(); isOwnNumber && p.State == raft.Leader && p.AppliedIndex == p.LastIndex {
+		a.Index = p.LastIndex
+	} else if a.Index, err = n.readIndex(ctx); err != nil {
 		return failed(notStored, err)
 	}
 	if q.Kind == kindRead && len(q.Via) > 0 { // refuse an expelled capital: it would wait for entries that it never gets

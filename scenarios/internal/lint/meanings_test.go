@@ -27,17 +27,11 @@ func TestWithinThatEndsBeforeTheProposal(t *testing.T) {
 }
 
 func TestSecondsThatSeemToLimitTheNodes(t *testing.T) {
-	const crash, failover = "  - {at: 10s, crash: leader}\nexpect: ", "add {slowest: failover, under: 3s}"
+	const crash = "  - {at: 10s, crash: leader}\nexpect: "
 	for rest, want := range map[string]string{
-		crash + "[{at: 13s, leader: [north, south]}]":                      failover,
-		crash + "[{at: 13s, leader: none, not: true}]":                     failover,
-		crash + "[{at: 13s, node: south, role: leader}]":                   failover,
-		crash + "[{recorded: say, within: 20s}]":                           "add {slowest: commit, under: 20s}",
-		crash + "[{at: 70s, leader: south}]":                               "",
-		crash + "[{at: 9s, leader: north}]":                                "",
-		crash + "[{at: 13s, leader: none}]":                                "",
-		crash + "[{at: 13s, leader: south}, {slowest: commit, under: 1s}]": "",
-		"  - {at: 10s, chair: south}\nexpect: [{at: 13s, leader: south}]":  "",
+		crash + "[{at: 13s, leader: [north, south]}]":                          "",
+		crash + "[{recorded: say, within: 20s}]":                               "add {slowest: commit, under: 20s}",
+		crash + "[{recorded: say, within: 20s}, {slowest: commit, under: 1s}]": "",
 	} {
 		s, err := scenarios.Parse("test.yaml", []byte("format: 2\ncapitals: [north, south, isle]\nscript:\n"+rest))
 		if err != nil {

@@ -68,7 +68,7 @@ var formTable = []struct {
 			"{at: day 2, cut: [un, isle], X}", "{at: day 2, partition: [north, far], X}", "{at: day 2, slow: un, by: 9ms, X}",
 			"{at: day 2, drop: un, rate: 9%, X}"},
 		map[string]string{"until: day 5": "for: 4d", "until: 4d": "for: 3d", "until: 2025-01-05": "for: 4d", "for: day 5": "for: 4d",
-			"until: day 90 12:00": "for: 88d12h", "for: forever": "settle: true"},
+			"until: day 90 12:00": "for: 88d12h", "for: forever": ""},
 	},
 	{
 		[]string{"{at: day 2, extend: truce, by: isle, X}"},

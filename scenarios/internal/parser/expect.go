@@ -41,8 +41,8 @@ func (p *Parser) expectation(v syntax.Value) (e model.Expectation) {
 	}
 	about := given[0]
 	if about == "leader" && v.Has("within") && !p.inWhen {
-		p.Reject(v.At("within").AtKey(), `"within" is scenario time, and an election takes none; `+
-			`remove it, and add the expectation {slowest: failover, under: 3s}`)
+		p.Reject(v.At("within").AtKey(), `"within" cannot be used with "leader"; `+
+			`use "at" instead, or remove it and add the expectation {slowest: failover, under: 3s}`)
 		return e
 	}
 	name, keys := "an expectation with ", syntax.KeysOf[about+"Expectation"]

@@ -28,7 +28,7 @@ func TestMachines(t *testing.T) {
 		"machines: {trailing_logs: -1}":         "machines.trailing_logs",
 		"machines: {snapshot_threshold: 0}":     "machines.snapshot_threshold",
 		"machines: {snapshot_interval: 1ms}":    "from 5ms to 1h",
-		"machines: {settle_within: 1d}":         "uses Raft time",
+		"machines: {settle_within: 1d}":         "200ms or 1.5s",
 		"machines: {settle_within: 2m}":         "from 3s to 1m",
 		"machines: {trailing_log: 3}":           `did you mean "trailing_logs"`,
 		"machines: [1]":                         "must be a mapping",

@@ -169,7 +169,10 @@ func (p *Parser) withinCure(e syntax.Entry) string {
 }
 
 // isScenarioTime reports whether a text is written as a time of the scenario: a duration, a day or a date.
-func isScenarioTime(text string) bool { return isLength(text) || NotationOf(text) != model.AsOffset }
+func isScenarioTime(text string) bool {
+	whole, _ := ReadFraction(text)
+	return isLength(whole) || NotationOf(text) != model.AsOffset
+}
 
 // claimCure rewrites an entry such as veto: truce, vetoed: truce or truce: vetoed. For others, it returns "".
 func (p *Parser) claimCure(e syntax.Entry, takesMoves bool) string {

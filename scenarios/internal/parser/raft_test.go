@@ -25,8 +25,8 @@ func TestSettleTakesATruthOrADuration(t *testing.T) {
 func TestMistakesInRaftTests(t *testing.T) {
 	for text, want := range map[string]string{
 		"script: [{at: 1h, isolate: south, settle: 61s}]":    "expected a duration from 100ms to",
-		"script: [{at: 1h, isolate: south, settle: 5}]":      "uses Raft time",
-		"script: [{at: 1h, say: hi, by: south, settle: 5s}]": "only a fault",
+		"script: [{at: 1h, isolate: south, settle: 5}]":      "200ms or 1.5s",
+		"script: [{at: 1h, say: hi, by: south, settle: 5s}]": "true or false",
 		"script: [{at: 1h, crash: follower}]":                "name a capital",
 		"script: [{when: {logs: equal}, crash: south}]":      `cannot wait for "logs"`,
 		"expect: [{node: south, logs: equal}]":               "at least two nodes",

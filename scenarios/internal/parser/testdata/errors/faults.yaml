@@ -11,7 +11,7 @@ script:
   - {at: 0h, partition: [[kyiv, paris]]} # error: script[9].partition: a partition needs at least two sides, such as [[a, b], [c]]
   - {at: 0h, partition: [[kyiv, paris], [paris, moscow]]} # error: script[10].partition[1]: paris is on two sides
   - {at: 0h, slow: [kyiv, moscow]} # error: script[11].by: "by" is missing or empty; expected the delay, such as 200ms
-  - {at: 0h, slow: {link: [kyiv, moscow], by: soon}} # error: script[12].slow.by: invalid duration "soon"; this setting uses Raft time, not scenario time, so use a value such as 200ms or 1.5s
+  - {at: 0h, slow: {link: [kyiv, moscow], by: soon}} # error: script[12].slow.by: invalid duration "soon"; use a value such as 200ms or 1.5s
   - {at: 0h, slow: {link: [kyiv, moscow], by: 0ms}} # error: script[13].slow.by: expected a duration from 1µs to 1h, got 0s
   - {at: 0h, slow: {by: 200ms}} # error: script[14].slow: invalid link; use "link: [a, b]"
   - {at: 0h, slow: {link: [kyiv, moscow], from: kyiv, to: moscow, by: 1s}} # error: script[15].slow: invalid link; use "link: [a, b]"
