@@ -38,7 +38,7 @@ func PartsOf(s *model.Scenario, base *sim.Report, o Options, a *Answer) (all []P
 				changes, texts = append(changes, &f.Changes[i]), append(texts, f.Changes[i].Text)
 			}
 			for i := range changes {
-				file, err := x.editedFile(slices.Delete(slices.Clone(changes), i, i+1))
+				file, err := x.editedFile(&trial{changes: slices.Delete(slices.Clone(changes), i, i+1)})
 				if len(changes) > 1 && err == nil {
 					all = append(all, Part{strings.Join(texts, " and "), texts[i], file, hasEffect})
 				}

@@ -118,7 +118,10 @@ func (f *changeFinder) addFault(step int, fault *model.Fault) {
 	c.fault = removed
 	for _, id := range fault.Capitals {
 		if rest := without(fault.Capitals, id); len(rest) > 0 {
-			e := setKey(listYAML(rest), append(path, string(fault.Kind))...)
+			e := setKey(listYAML(rest), append(path, string(fault.Kind))...).as(func(v *variant) {
+				v.Script[step].Fault = new(*v.Script[step].Fault)
+				v.Script[step].Fault.Capitals = without(v.Script[step].Fault.Capitals, id)
+			})
 			part := f.addVariant(KindFault, phrase{"the fault “" + what + "” had not affected ", f.dayOfStep(step)}, f.words.Name(id), e)
 			part.Capitals, part.fault = []string{id}, removed
 		}

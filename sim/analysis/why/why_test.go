@@ -688,6 +688,25 @@ func TestFaultOfAScriptedCapital(t *testing.T) {
 	}
 }
 
+// Without the pause, Fell is admitted in time, and "everyone" includes it.
+func TestAGroupIsWrittenOutAsInTheChangedRun(t *testing.T) {
+	const text = `format: 2
+capitals: [arda, brel, cova, {fell: {founder: false}}]
+procedure: {rule: majority, window: 5d}
+script:
+  - {at: day 1, pause: cova, for: 3d}
+  - {at: day 1, admit: fell, by: everyone}
+  - {at: day 2, propose: pact, terms: {zone: wide}, by: everyone}
+`
+	a := explain(t, testPlayer{t: t}, text, why.Options{Limit: 50})
+	wantFlips(t, a, "Brel had not consented to it (day 2) + Cova had not consented to it (day 2)")
+	for _, f := range a.Flips {
+		if len(f.Changes) == 2 && slices.ContainsFunc(f.Changes, func(c why.Change) bool { return c.Kind == why.KindFault }) {
+			t.Errorf("without the pause, three of four consents are enough, but %q has %q and %q", flipsOf(a), f.Changes[0].Text, f.Changes[1].Text)
+		}
+	}
+}
+
 // TestStepsWithCondition checks two conditional objections of B. To change the second one, its own
 // step must be removed, and not the earlier step.
 func TestStepsWithCondition(t *testing.T) {
