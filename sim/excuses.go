@@ -5,10 +5,11 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/internal/veto"
+	"github.com/parley-sim/parley/sim/observe/keptout"
 )
 
-// excuses tells "blocked_by" whose answers faults have kept out of a vote. It reads the run while that goes on;
-// package account reads the same from the finished report.
+// excuses tells "blocked_by" whose answers faults have kept out of a vote. It gathers the facts for package keptout
+// while the run goes on.
 type excuses struct {
 	*env
 	machines  *machines
@@ -29,10 +30,14 @@ func (x *excuses) keptOutOf(v *terms.PlanView) veto.KeptOut {
 		}
 		moves := x.movesOf(c)
 		spoken := lastWord(moves, v)
-		if answer, isLost := lostAnswer(moves, v, spoken); isLost || spoken != nil {
-			return answer, isLost
+		voter := keptout.Voter{Capital: id, Plan: v.ID, Version: v.Version, IsScripted: c.policy == nil && c.program == nil,
+			Lost: lostAnswers(moves, v, spoken), MissedText: missesItsText(moves, v)}
+		if spoken != nil {
+			voter.HasAnswered, voter.StaysOut = spoken.IsAnswer(), !spoken.IsAnswer()
+		} else if hasNoMove := voter.Lost == nil && !voter.MissedText; hasNoMove && !voter.IsScripted {
+			x.addHearing(&voter, c, v)
 		}
-		return "", missesItsText(moves, v) || x.isSilenced(c, v)
+		return voter.KeptOut()
 	}
 }
 
@@ -70,9 +75,9 @@ func lastWord(moves []*Played, v *terms.PlanView) *Played {
 	return nil
 }
 
-// lostAnswer returns the last answer that a vote has closed without or, if it is open, still waits for.
+// lostAnswers returns the answers that a vote has closed without or, if it is open, still waits for.
 // spoken is the capital's last word in the record, or nil.
-func lostAnswer(moves []*Played, v *terms.PlanView, spoken *Played) (answer terms.Verb, isLost bool) {
+func lostAnswers(moves []*Played, v *terms.PlanView, spoken *Played) (all []keptout.Lost) {
 	closesVote := func(e terms.Event) bool {
 		return e.Kind == terms.EventDecided && e.Plan == v.ID && e.Time == v.DecidedAt
 	}
@@ -81,13 +86,12 @@ func lostAnswer(moves []*Played, v *terms.PlanView, spoken *Played) (answer term
 		if v.Outcome == terms.Open {
 			isMissing = !m.Fate.HasEnded() && !m.Unreleased && !m.Fate.IsWithheld() && !isDropped(m)
 		}
-		isOutdated := m.Version != 0 && m.Version < v.Version
-		isReplaced := spoken != nil && spoken.IsAnswer() && (isOutdated || m.Fate.Made < spoken.Fate.Ended && m.GivenUp)
-		if m.Plan == v.ID && m.IsAnswer() && isMissing && !isReplaced {
-			answer, isLost = m.Verb, true
+		if m.Plan == v.ID && m.IsAnswer() && isMissing {
+			all = append(all, keptout.Lost{Verb: m.Verb, IsForOlderText: m.Version != 0 && m.Version < v.Version,
+				WasMadeAgain: m.GivenUp && spoken != nil && m.Fate.Made < spoken.Fate.Ended})
 		}
 	}
-	return answer, isLost
+	return all
 }
 
 // isDropped reports whether a move is that of an [ItemDropped], which no node ever got.
@@ -108,29 +112,20 @@ func missesItsText(moves []*Played, v *terms.PlanView) bool {
 	return last != nil && (last.Unreleased || last.Fate.IsWithheld() || last.Early && last.Code != "")
 }
 
-// isSilenced reports whether a policy or a program has made no move in a vote only because of a fault.
-// The script makes its moves whatever happens to the nodes.
-func (x *excuses) isSilenced(c *capital, v *terms.PlanView) bool {
-	if c.policy == nil && c.program == nil {
-		return false
-	}
+// addHearing adds what is known of a policy or a program that has made no move in a vote.
+func (x *excuses) addHearing(voter *keptout.Voter, c *capital, v *terms.PlanView) {
 	if x.brief && !x.hasNodes {
 		x.machines.world.NeedNodes("who has blocked a plan depends on who has heard of it")
-		return false
+		return
 	}
 	last := x.now
 	if v.Outcome != terms.Open {
 		last = v.DecidedAt - 1 // who is back only at the close had no time to answer
 	}
-	isCutOff, heardLate := x.hearing.missed(c, v, last)
-	isCutOff = isCutOff || v.Outcome == terms.Open && x.report.NoQuorum
-	cues := x.rehearsal.cues
-	if cues == nil || len(Programs(x.scenario)) > 0 { // no run shows what it would have done
-		return isCutOff
+	isUnaware, heardLate := x.hearing.isUnaware(c, v.ID, v.Opened, last)
+	isStalled := v.Outcome == terms.Open && x.report.NoQuorum
+	voter.IsUnable, voter.HeardLate = isUnaware || isStalled || x.hearing.inabilityAt(c, last).IsStop(), heardLate
+	if cues := x.rehearsal.cues; cues != nil && len(Programs(x.scenario)) == 0 {
+		voter.Faultless = cues.record
 	}
-	return slices.ContainsFunc(cues.record, func(e terms.Entry) bool {
-		m := &e.Move
-		isInTime := m.Version == v.Version && !e.Result.Refused
-		return m.Capital == c.id && m.Plan == v.ID && m.IsAnswer() && (isCutOff || heardLate && isInTime)
-	})
 }

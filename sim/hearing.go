@@ -17,8 +17,8 @@ type Unheard struct {
 }
 
 // hearing finds the capitals that a fault keeps from hearing of a vote. Such a capital makes no
-// move, so nothing else tells its silence from a decision. It only writes Report.Unheard, and changes
-// nothing in the run.
+// move, so nothing else tells its silence from a decision. It only writes Report.Unheard and
+// Report.Unable, and changes nothing in the run.
 type hearing struct {
 	*env
 	machines *machines
@@ -26,11 +26,14 @@ type hearing struct {
 	read    int       // how many entries of the record were looked at
 	waiting []unaware // for the votes that are open
 	down    []downtime
+
+	closings
 }
 
-// downtime is a stretch between two events in which the machine of a capital was down.
+// downtime is a stretch between two events in which the node of a capital could not record a move.
 type downtime struct {
 	capital     *capital
+	why         Inability
 	from, until terms.Instant
 }
 
@@ -47,8 +50,8 @@ func (h *hearing) noteUnheard(until terms.Instant) {
 		return
 	}
 	for _, c := range h.capitals {
-		if c.machine == nil {
-			h.down = append(h.down, downtime{c, h.now, until})
+		if why := h.inability(c); why != "" {
+			h.down = append(h.down, downtime{c, why, h.now, until})
 		}
 	}
 	for ; h.read < len(h.report.Record); h.read++ {
@@ -87,22 +90,20 @@ func (h *hearing) stopWaiting(done func(*unaware) bool) {
 	})
 }
 
-// missed reports whether a capital was down or knew nothing of a plan's last vote at an instant, and whether it has
-// heard of that vote late.
-func (h *hearing) missed(c *capital, v *terms.PlanView, at terms.Instant) (isCutOff, heardLate bool) {
-	isDown := at == h.now && c.machine == nil || slices.ContainsFunc(h.down, func(d downtime) bool {
-		return d.capital == c && d.from <= at && at < d.until
-	})
-	isOfVote := func(x Unheard) bool { return x.Capital == c.id && x.Plan == v.ID && x.Opened == v.Opened }
+// isUnaware reports whether a capital knew nothing of a vote at an instant, and whether it has heard of that vote late.
+func (h *hearing) isUnaware(c *capital, plan string, opened, at terms.Instant) (is, heardLate bool) {
+	isOfVote := func(x Unheard) bool { return x.Capital == c.id && x.Plan == plan && x.Opened == opened }
 	if i := slices.IndexFunc(h.report.Unheard, isOfVote); i >= 0 {
 		x := h.report.Unheard[i]
-		return isDown || !x.Heard || x.Until > at, true
+		return !x.Heard || x.Until > at, true
 	}
-	return isDown || slices.ContainsFunc(h.waiting, func(x unaware) bool { return isOfVote(x.Unheard) }), false
+	return slices.ContainsFunc(h.waiting, func(x unaware) bool { return isOfVote(x.Unheard) }), false
 }
 
 // finish adds the capitals that still know nothing at the end of the run.
 func (h *hearing) finish() {
+	h.noteClosings()
+	h.noteOpenVotes()
 	h.noteUnheard(h.now)
 	h.stopWaiting(func(*unaware) bool { return true })
 }

@@ -20,7 +20,7 @@ func TestALaterCrashIsBlamedOnlyIfItHeldTheMoveBack(t *testing.T) {
 		file := threeCapitals + "script: [{at: day 1, propose: truce, by: [a, b]}, " + faults + ", {at: day 2, consent: truce, by: c}]"
 		_, suite := outputs(t, reporttest.PlayOnMachines(t, file))
 		cause, _, _ := strings.Cut(suite.SystemOut.Data, "\n")
-		if !strings.Contains(cause, "not recorded in time") || strings.Contains(cause, "crash") != isBlamed {
+		if !strings.Contains(cause, "C's consent") || strings.Contains(cause, "crash") != isBlamed {
 			t.Errorf("%s: got %q, want the crash to be blamed: %t", faults, cause, isBlamed)
 		}
 	}
@@ -96,7 +96,7 @@ func TestAFailedExpectationNamesTheRoundOfARepeatedPlan(t *testing.T) {
   - {at: 15s, crash: c}
 expect: [{plan: aid, outcome: adopted}]`))
 	reporttest.CheckText(t, all["--quiet"], "got: “Convoy” (aid-3): LAPSED")
-	reporttest.CheckText(t, suite.Testcases[0].Failure.Message, "“Convoy” (aid-3): LAPSED", "Convoy (aid-3): Because")
+	reporttest.CheckText(t, suite.Testcases[0].Failure.Message, "“Convoy” (aid-3): LAPSED", "Convoy (aid-3): A fault changed")
 	reporttest.CheckText(t, fmt.Sprint(*suite.Properties), "{Convoy (aid-3) LAPSED")
 }
 

@@ -40,17 +40,17 @@ func TestNobodyIsBlamedWrongly(t *testing.T) {
 		want, not []string
 	}{
 		{"a crash turns a no into a deal", talks(objects, silence, "{at: 3h, crash: south}", adopted),
-			[]string{"South could no longer vote", "South's node crashes"}, []string{"consent of North and South"}},
+			[]string{"South had no chance to vote", "South's node crashes"}, []string{"consent of North and South"}},
 		{"a program hears too late", talks(objects, silence, "{at: 0h, isolate: south}, {at: 4d12h, heal: everything}", adopted),
-			[]string{"South heard about the vote late", "South's node is isolated"}, []string{"consent of North and South"}},
+			[]string{"caused it to hear about the vote late", "South's node is isolated"}, []string{"consent of North and South"}},
 		{"a program never hears", talks(objects, "", "{at: 0h, isolate: south}", adopted),
-			[]string{"South did not hear about the vote in time"}, []string{"has not consented"}},
+			[]string{"its node had not received the text"}, []string{"has not consented"}},
 		{"a policy never hears", talks("policy: consent", "", "{at: 0h, isolate: south}", lapsed),
 			[]string{"about the vote"}, []string{"has not consented"}},
 		{"a capital hears and says nothing", talks("", "", "{at: 3h, isolate: south}", adopted),
 			[]string{"South has not consented"}, []string{"about the vote"}},
 		{"silence", talks("", silence, "", lapsed),
-			[]string{"with the consent of North;", "Silence counted as consent: no vote from South has been recorded."}, []string{"because of a fault", "Because of"}},
+			[]string{"with the consent of North;", "Silence counted as consent: no vote from South has been recorded."}, []string{"because of a fault", "no chance"}},
 		{"an author is not silent", talks("", silence, "{at: 3h, amend: truce, set: {watch: none}, by: south}", lapsed),
 			[]string{"with the consent of South;", "Silence counted as consent for North; it had consented to version 1, but"}, nil},
 		{"an amendment undoes a consent", talks("", "", "{at: 3h, amend: truce, set: {watch: none}, by: south}", adopted),
@@ -62,7 +62,7 @@ func TestNobodyIsBlamedWrongly(t *testing.T) {
 			[]string{"confirmation of “meet”, made on day 1, 06:00, was never", "confirmation of “free”, made on day 1, 07:00, was never"},
 			[]string{"confirmation of truce", "would be the same"}},
 		{"a fault makes a violation", talks("", "", signs+"{at: 4h, isolate: south}, {at: 5h, do: meet, by: south}, {at: 4d, heal: everything}", "{violated: truce, not: true}"),
-			[]string{"“meet” is done was delayed"}, []string{"truce is done", "would be the same"}},
+			[]string{"“meet” is done was recorded after a delay"}, []string{"truce is done", "would be the same"}},
 	} {
 		run := reporttest.PlayOnMachines(t, c.src)
 		all, _ := outputs(t, run)
@@ -111,8 +111,8 @@ func TestWhatAFaultDecided(t *testing.T) {
 		{"", quits + dark, "{plan: truce, agreement: in-force, at: 2d}", "North quit", "unknown because", sim.StatusFailed},
 		{"", quits + dark, "{plan: truce, agreement: in-force, at: 12d}", "North quit", "unknown because", sim.StatusFailed},
 		{"", "{at: 3h, crash: [north, isle]}, {at: 4h, consent: truce, by: south}", "{plan: truce, outcome: adopted, at: 2d}", "ended without a quorum", "has not consented", sim.StatusUnknown},
-		{"", quits + "{at: 2d, do: meet, by: south}", "{step: meet, is: done}", "South says that “meet” is done → REFUSED", "Because of", sim.StatusFailed},
-		{"policy: scripted", "{at: 3h, crash: south}", "{plan: truce, outcome: adopted}", "South could no longer vote", "Without the crash", sim.StatusFailed},
+		{"", quits + "{at: 2d, do: meet, by: south}", "{step: meet, is: done}", "South says that “meet” is done → REFUSED", "A fault", sim.StatusFailed},
+		{"policy: scripted", "{at: 3h, crash: south}", "{plan: truce, outcome: adopted}", "South had no chance to vote", "would pass", sim.StatusFailed},
 	} {
 		run := reporttest.PlayOnMachines(t, talks(c.south, "", c.script, c.expect))
 		all, _ := outputs(t, run)

@@ -269,7 +269,7 @@ func TestAFaultIsBlamedOnlyForWhatItChanged(t *testing.T) {
 		}
 		with, without := fateIn(run.Report.Record), fateIn(faultless.Record)
 		_, last := reporttest.Printed(t, run)
-		isBlamed := strings.Contains(strings.ReplaceAll(last, "perhaps because", ""), "because")
+		isBlamed := strings.Contains(last, "because")
 		if changed := with != without; changed != isBlamed || changed != (told.Plans[0].DecidedBy == "fault") {
 			t.Errorf("seed %d: %s with faults, and %s without, but: %s", seed, with, without, last)
 		}

@@ -67,7 +67,7 @@ script:
   - {at: day 4, crash: ann}
   - {at: day 4, wipe: bob}
   - {at: day 5, restart: bob}`,
-			`Cy: the crash of Ann's node and the lost disk of Bob's node may`, `Ann \(down\)`},
+			`Cy: the crash of Ann's node and the lost disk of Bob's node left them no chance`, `Ann \(down\)`},
 	} {
 		s := reporttest.Parse(t, head+c.script)
 		var events []sim.Event

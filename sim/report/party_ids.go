@@ -47,6 +47,7 @@ type content struct {
 	Timeline []sim.Item
 	Waits    []sim.Wait
 	Unheard  []sim.Unheard
+	Unable   []sim.Unable
 }
 
 func contentOf(version *Run) content {
@@ -57,7 +58,7 @@ func contentOf(version *Run) content {
 		}
 	}
 	if r := version.Report; r != nil {
-		c.Timeline, c.Waits, c.Unheard = r.Timeline, r.Waits, r.Unheard
+		c.Timeline, c.Waits, c.Unheard, c.Unable = r.Timeline, r.Waits, r.Unheard, r.Unable
 	}
 	return c
 }
@@ -89,7 +90,7 @@ func (r *Run) withPlanIDs(newIDs map[string]string) *Run {
 func replayRenamed(old *sim.Report, table rename.Table) *sim.Report {
 	r := *old
 	r.Record, r.Timeline, r.Moves = nil, nil, sim.MoveCounts{}
-	r.Waits, r.Unheard = rename.Apply(table, old.Waits), rename.Apply(table, old.Unheard)
+	r.Waits, r.Unheard, r.Unable = rename.Apply(table, old.Waits), rename.Apply(table, old.Unheard), rename.Apply(table, old.Unable)
 	r.Programs = rename.Apply(table, old.Programs)
 	played := map[uint64]*sim.Played{}
 	for _, it := range old.Timeline {

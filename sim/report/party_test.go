@@ -114,5 +114,5 @@ func TestVersionForAPartyBlamesNoMachine(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	reporttest.CheckText(t, reporttest.Unwrapped(t, version), "Because of a fault, Isle's move on truce was not recorded in time.", "!veto", "!did not vote", "!~")
+	reporttest.CheckText(t, reporttest.Unwrapped(t, version), "A fault kept Isle's move from counting.", "!veto", "!did not vote", "!~")
 }

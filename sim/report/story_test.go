@@ -29,7 +29,7 @@ func TestStepsOfRunningConference(t *testing.T) {
 // recorded in time, or a plan failed without the answer of a capital whose machine was down, the
 // report must name a technical reason.
 func TestTechnicalReasonWithoutMachines(t *testing.T) {
-	const late, silent = "paris's amendment to truce was not recorded in time", "moscow could no longer vote"
+	const late, silent = "a fault held up paris's amendment", "a fault kept moscow from voting"
 	amend := sim.Wait{Capital: "paris", Verb: terms.VerbAmend, Plan: "truce", Since: at(3 * day), Until: at(30 * day)}
 	inTime := amend
 	inTime.Until, inTime.Ended = at(4*day), true
@@ -54,7 +54,7 @@ func TestTechnicalReasonWithoutMachines(t *testing.T) {
 		run := reporttest.NewRun(r)
 		run.NoMachines = true
 		got := strings.ToLower(reporttest.Story(t, run, report.Options{Width: 1000}))
-		if strings.Contains(got, "because of a fault") != (c.want != "") || !strings.Contains(got, c.want) {
+		if strings.Contains(got, "a fault") != (c.want != "") || !strings.Contains(got, c.want) {
 			t.Errorf("%s: got the report\n%s\nwant this technical reason (none if \"\"): %q", c.name, got, c.want)
 		}
 	}

@@ -48,8 +48,8 @@ func TestAStreamStaysWithinItsBudget(t *testing.T) {
 	if other := search(0, 4); !reflect.DeepEqual(other.NotTried, r.NotTried) || len(other.Findings) != len(r.Findings) {
 		t.Errorf("not tried with four cores: %+v, but with one: %+v", other.NotTried, r.NotTried)
 	}
-	if r := search(oneSecond, 1); r.Failure() != "" || r.hasSurvived() || r.Uncertainty() == "" {
-		t.Errorf("an unfinished search gives the failure %q and the uncertainty %q, want only an uncertainty", r.Failure(), r.Uncertainty())
+	if r := search(oneSecond, 1); r.Failure() != "" || r.hasSurvived() || r.Unfinished() == "" {
+		t.Errorf("an unfinished search gives the failure %q and the uncertainty %q, want only an uncertainty", r.Failure(), r.Unfinished())
 	}
 }
 
@@ -64,8 +64,8 @@ script: [{at: 0s, propose: op, by: a}, {at: 4s, consent: op, by: [b, c]}]
 		if err != nil {
 			t.Fatal(err)
 		}
-		if (r.Failure() != "") != fails || r.Uncertainty() != "" {
-			t.Errorf("up to %s: got the failure %q and the uncertainty %q; want a failure: %t", survives, r.Failure(), r.Uncertainty(), fails)
+		if (r.Failure() != "") != fails || r.Unfinished() != "" {
+			t.Errorf("up to %s: got the failure %q and the uncertainty %q; want a failure: %t", survives, r.Failure(), r.Unfinished(), fails)
 		}
 	}
 }

@@ -197,9 +197,8 @@ func (a *answer) notesOf(p *PlanSummary) (all []planNote) {
 		})
 	}
 	if p.MaybeFault > 0 {
-		advice := a.voteAdvice(p)
-		add(noteKind{"doubtful", advice}, "Faults", chart.Unsure, p.MaybeFault, func(s subject) string {
-			return fmt.Sprintf("may have changed the outcome%s in %s.%s", s.of, s.runs, advice)
+		add(noteKind{topic: "doubtful"}, "Faults", chart.Unsure, p.MaybeFault, func(s subject) string {
+			return fmt.Sprintf("may have changed the outcome%s in %s", s.of, s.runs)
 		})
 	}
 	if p.FailsEitherWay > 0 {

@@ -159,9 +159,6 @@ func (w randomSweep) single(run int) singleRun {
 	check(w.t, err)
 	single, plan := singleRun{inputs: inputs, outcome: outcomeOf(r)}, &r.Plans[0]
 	single.hasOtherLine = plan.Outcome == terms.Adopted && inputs["line"] != "" && plan.Terms[0].Value.Choice != inputs["line"]
-	if !w.Direct && single.outcome != "UNKNOWN" && account.Of(r)[0].Cause == account.MaybeFault {
-		return singleRun{inputs: inputs, outcome: "UNKNOWN"}
-	}
 	if faultless := account.RunOf(s, r).Faultless(); faultless != nil {
 		single.isChanged = account.Compare(plan, &faultless.Plans[0]) != account.Unchanged
 	}

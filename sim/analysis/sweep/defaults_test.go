@@ -2,6 +2,7 @@ package sweep_test
 
 import (
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -122,7 +123,7 @@ func TestTheFailedExpectationIsNamed(t *testing.T) {
 	wantParts(t, textOf(t, s.Answer()), "Line 6 failed in 1 case: ")
 }
 
-func TestAnUnscriptedVoteIsUnknown(t *testing.T) {
+func TestARunWithAnUnscriptedVoteCounts(t *testing.T) {
 	w := sweepWith(t, sweep.Config{Runs: 2, Text: `format: 2
 capitals: [a, b, c]
 procedure: {rule: unanimous, window: 3d, silence: consent}
@@ -132,5 +133,14 @@ script: [{at: day 1, propose: truce, by: [a, b]}, {at: day 2, crash: c}]
 	check(t, err)
 	sum := w.NewSum(sweep.Shard{})
 	sum.Add(w.ResultOf(1, r))
-	wantParts(t, textOf(t, sum.Summary().Answer()), "unknown in every run", "how C would have voted", "policy: {otherwise: silence}")
+	if p := sum.Summary().Plans[0]; p.Known != 1 || p.MaybeFault != 0 {
+		t.Errorf("got %+v", p)
+	}
+
+	stored := w.ResultOf(2, r) // as 0.22.0 wrote it
+	check(t, json.Unmarshal([]byte(`{"outcome":"unknown","maybe_fault":true,"unscripted":["c"]}`), stored.Plans["truce"]))
+	sum.Add(stored)
+	if p := sum.Summary().Plans[0]; p.Unknown != 1 || p.MaybeFault != 1 || strings.Join(p.Unscripted, " ") != "c" {
+		t.Errorf("with a stored run, got %+v", p)
+	}
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/parley-sim/parley/sim/simtest/grown"
 )
 
-func TestNoFaultIsHarmlessThatARunBlamesOrDoubts(t *testing.T) {
+func TestNoFaultIsHarmlessThatARunBlames(t *testing.T) {
 	seen := map[account.Cause]int{}
 	for _, seed := range depth.Seeds(uint64(30), 4, 5) {
 		w := sweepWith(t, sweep.Config{Text: grown.Several(seed), Runs: 2, Seed: int64(seed), Vary: []string{"crashes=0.3/d for 2d..6d"}})
@@ -29,17 +29,16 @@ func TestNoFaultIsHarmlessThatARunBlamesOrDoubts(t *testing.T) {
 			for _, p := range s.Plans {
 				cause := causes[p.ID]
 				seen[cause]++
-				if cause == account.MaybeFault && p.Unknown == 0 || cause == account.Fault && len(p.Changed) == 0 {
+				if cause == account.Fault && len(p.Changed) == 0 {
 					t.Errorf("seed %d, run %d: %s is decided by %s, but the sweep has %+v", seed, run, p.ID, cause, p)
 				}
-				isSuspect := cause == account.Fault || cause == account.MaybeFault
-				if isSuspect && strings.Contains(answer, "did not change the outcome of "+p.ID+" in") {
+				if cause == account.Fault && strings.Contains(answer, "did not change the outcome of "+p.ID+" in") {
 					t.Errorf("seed %d, run %d: %s is decided by %s, but:\n%s", seed, run, p.ID, cause, answer)
 				}
 			}
 		}
 	}
-	if seen[account.Fault] == 0 || seen[account.MaybeFault] == 0 {
+	if seen[account.Fault] == 0 || seen[account.Parties] == 0 {
 		t.Errorf("the stories lack a cause: %v", seen)
 	}
 }

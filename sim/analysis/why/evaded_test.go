@@ -54,7 +54,7 @@ script:
 	if err := why.WriteText(&out, parse(t, file), []*why.Answer{a}, report.Options{Width: 1000}); err != nil {
 		t.Fatal(err)
 	}
-	if got := out.String(); !strings.Contains(got, "South's consent to pause was not recorded in time") {
+	if got := out.String(); !strings.Contains(got, "kept its consent from counting") {
 		t.Error(got)
 	}
 }

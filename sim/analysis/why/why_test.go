@@ -682,8 +682,8 @@ func TestFaultOfAScriptedCapital(t *testing.T) {
 		if err := why.WriteVerbose(&b, parse(t, text), []*why.Answer{explain(t, testPlayer{t: t}, text, why.Options{})}, report.Options{Width: 400}); err != nil {
 			t.Fatal(err)
 		}
-		if got := b.String(); strings.Contains(got, "faults did not") || !strings.Contains(got, "are all scripted") {
-			t.Errorf("with %q, the answer clears the fault:\n%s", fault, got)
+		if got := b.String(); !strings.Contains(got, "B had no chance to vote") {
+			t.Errorf("with %q, the answer hides the fault:\n%s", fault, got)
 		}
 	}
 }

@@ -90,7 +90,7 @@ func TestAccountOfARun(t *testing.T) {
 		{"a dropped veto", vetoes, silence, "", []string{"at: 59h55m, crash: south", "at: 60h2m, restart: south"}, "adopted by fault, north silent, south kept-out dropped veto"},
 		{"a lost objection that changes nothing", "{}", one, "", []string{"at: 1h, crash: south", north, "at: 1d, object: truce, by: south"},
 			"adopted by parties, north consented, south kept-out not-recorded object"},
-		{"a scripted party that is down", "{}", both, "", []string{"at: 1h, crash: south", north}, "lapsed by maybe-fault, north consented, south none down"},
+		{"a scripted party that is down", "{}", both, "", []string{"at: 1h, crash: south", north}, "lapsed by parties, north consented, south none down"},
 		{"a scripted party that is down, and not needed", "{}", one, "", []string{"at: 1h, crash: south", north},
 			"adopted by parties, north consented, south none down"},
 		{"a crash that is over in time", vetoes, silence, "", []string{"at: 1h, crash: south", "at: 2h, restart: south"}, "rejected by parties, north silent, south vetoed policy"},
@@ -200,7 +200,7 @@ func TestATallyAloneTellsVetoesAndConditions(t *testing.T) {
 func TestAClassTellsTheBookOfALostMove(t *testing.T) {
 	r := play(t, "{}", "{members: [north, south], rule: unanimous, window: 3d}", "", "at: 1h, consent: truce, by: north")
 	for verb, want := range map[terms.Verb]string{
-		terms.VerbConsent: "lapsed by maybe-fault, north consented, south kept-out not-recorded consent",
+		terms.VerbConsent: "lapsed by unknown, north consented, south kept-out not-recorded consent",
 		terms.VerbObject:  "lapsed by unknown, north consented, south kept-out not-recorded object",
 	} {
 		b := account.New(&r.Scenario.Charter)

@@ -42,6 +42,7 @@ func (b *Book) Plan(v *terms.PlanView) *Plan {
 	}
 	b.addBlockers(p)
 	b.addHindrances(p)
+	b.addNoChance(p)
 	b.addCause(p)
 	return p
 }
@@ -110,7 +111,6 @@ func (b *Book) stage(plan string, s *stage, tally *terms.Tally) Stage {
 		if !a.IsMove() {
 			a.HeldBack, a.Away = s.heldBack[a.Capital], away[a.Capital]
 			b.addTried(a, plan, s)
-			a.cameLate = b.votes[plan].cameLate(a, s)
 		}
 		b.hinder(a, plan, s)
 	}

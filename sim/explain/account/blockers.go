@@ -6,6 +6,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/internal/veto"
+	"github.com/parley-sim/parley/sim/observe/keptout"
 )
 
 // addBlockers says who keeps a plan from passing. The answers must have only the faults of their own stage.
@@ -16,22 +17,30 @@ func (b *Book) addBlockers(p *Plan) {
 		if i < 0 {
 			return "", false
 		}
-		return b.keptOut(&answers[i], p.View.ID)
+		a := &answers[i]
+		voter := b.voter(a, p.View.ID, p.View.Version)
+		voter.MissedText = voter.MissedText || a.Withheld != nil || b.cameEarly(capital, p.View.ID)
+		return voter.KeptOut()
 	})
 }
 
-// keptOut is a [veto.KeptOut] for the party of an answer.
-func (b *Book) keptOut(a *Answer, plan string) (terms.Verb, bool) {
-	h := a.Fault
-	isLost := h != nil && h.IsOfAnswer()
-	if !a.IsMove() {
-		return "", isLost || a.Is == KeptOut || a.Withheld != nil || b.cameEarly(a.Capital, plan)
+// voter returns the facts about an answer and its fault.
+func (b *Book) voter(a *Answer, plan string, version int) keptout.Voter {
+	v := keptout.Voter{Capital: a.Capital, Plan: plan, Version: version, HasAnswered: a.IsMove(), StaysOut: a.HeldBack != nil || a.Away != ""}
+	switch h, r := a.Fault, b.machines.run; {
+	case h == nil, h.Is == Outage: // nothing shows that it tried
+	case h.IsOfAnswer():
+		wasMadeAgain := h.GivenUp && a.Entry != nil && h.Made < a.Entry.Move.Time
+		v.Lost = []keptout.Lost{{Verb: h.Move.Verb, IsForOlderText: h.OldVersion > 0, WasMadeAgain: wasMadeAgain}}
+	case h.Is == Dropped, h.IsStale():
+		v.MissedText = true
+	default:
+		v.IsUnable, v.HeardLate, v.IsScripted = h.Is != HeardLate, h.Is == HeardLate, r.isScripted(a.Capital)
+		if !v.IsScripted && r.Faultless() != nil {
+			v.Faultless = r.Faultless().Record
+		}
 	}
-	if !isLost {
-		return "", false
-	}
-	isReplaced := h.OldVersion > 0 || h.GivenUp && a.Entry != nil && h.Made < a.Entry.Move.Time
-	return h.Move.Verb, !isReplaced
+	return v
 }
 
 // cameEarly reports whether the last answer of a capital to a plan was refused, because a fault had delayed what it answers.

@@ -1,5 +1,3 @@
-//go:build !short
-
 package account_test
 
 import (
@@ -10,38 +8,73 @@ import (
 	"github.com/parley-sim/parley/sim/explain/account"
 )
 
-func TestWhichAnswersSayWhatACapitalWithoutAChanceWouldDo(t *testing.T) {
+func TestWhoHadNoChanceToVote(t *testing.T) {
 	const (
-		veto     = "at: 1h, veto: truce, citing: buffer, by: south"
-		crash    = "at: 1d, crash: south"
-		amend    = "at: 1d, amend: truce, set: {buffer: 19 km}, by: north"
-		consent  = "at: 1d, consent: truce, by: isle"
-		call     = "at: 1d, call: truce, by: north"
-		isolate  = "at: 1d, isolate: south"
-		lateVote = "at: 9d, consent: truce, by: south"
+		propose = "at: 1d, propose: truce, terms: {buffer: 20 km}, by: a"
+		call    = "at: 1d, call: truce, by: a"
+		crash   = "at: 1d, crash: e"
 	)
 	for name, c := range map[string]struct {
 		steps []string
-		want  account.Cause
+		want  string
 	}{
-		"a cleared veto":             {[]string{veto, crash, amend, consent}, account.MaybeFault},
-		"a veto that stands":         {[]string{"at: 1h, veto: truce, citing: guards, by: south", crash, amend, consent}, account.Parties},
-		"a lost vote on version 1":   {[]string{"at: 30min, crash: south", veto, amend, consent}, account.MaybeFault},
-		"a late vote on version 2":   {[]string{veto, crash + ", for: 5d", amend, consent, lateVote}, account.Parties},
-		"a crash just before a call": {[]string{veto, crash, amend, consent, call}, account.MaybeFault},
-		"a crash just after a call":  {[]string{veto, amend, consent, call, crash}, account.Parties},
-		"isolated before version 2":  {[]string{veto, isolate, amend, consent, call}, account.MaybeFault},
-		"isolated after version 2":   {[]string{veto, amend, isolate, consent, call}, account.Parties},
+		"healthy nodes beside a crash":   {[]string{"at: 1h, crash: e", propose, call}, "e v1 down"},
+		"a crash just before a call":     {[]string{propose, crash, call}, "e v1 down"},
+		"a crash just after a call":      {[]string{propose, call, crash}, ""},
+		"a restart before the proposal":  {[]string{"at: 1h, crash: e", "at: 1d, restart: e", propose, call}, ""},
+		"a pause":                        {[]string{propose, "at: 2d, pause: e"}, "e v1 paused"},
+		"isolated before the text":       {[]string{"at: 1d, isolate: e", propose, call, "at: 1d, heal: everything"}, "e v1 unheard"},
+		"isolated after the text":        {[]string{propose, "at: 1d, isolate: e", call}, "e v1 no-quorum"},
+		"cut off from the leader":        {[]string{"at: 1h, cut: [a, e], only: entries", propose, call}, "e v1 unheard"},
+		"a cut between two followers":    {[]string{"at: 1h, cut: [d, e]", propose, call}, ""},
+		"a crash at the deadline":        {[]string{propose, "at: 4d, crash: e"}, ""},
+		"back only at the deadline":      {[]string{propose, crash + ", for: 3d"}, "e v1 down"},
+		"back before the deadline":       {[]string{propose, crash + ", for: 2d"}, ""},
+		"a vote before the crash":        {[]string{propose, "at: 1d, abstain: truce, by: e", crash}, ""},
+		"a vote that passes":             {[]string{propose, crash, "at: 2d, consent: truce, by: d"}, ""},
+		"an earlier proposal":            {[]string{propose, crash + ", for: 4d", "at: 8d, propose: truce, by: [a, d]"}, "e v1 down"},
+		"no quorum to close the vote":    {[]string{propose, "at: 2d, crash: [b, c, d], for: 5d"}, "b v1 down, c v1 down, d v1 down, e v1 no-quorum"},
+		"a quorum is lost after the end": {[]string{propose, "at: 5d, crash: [b, c, d]"}, ""},
 	} {
 		text := fmt.Sprintf(`format: 2
-capitals: [north, south, isle]
-procedure: {rule: majority, veto: [south], window: 2d, callers: [north]}
+capitals: [a, b, c, d, e]
+procedure: {rule: {consent_of: [a, d]}, window: 3d, decides: at-close}
 script:
-  - {at: 0h, propose: truce, terms: {buffer: 20 km, guards: 5}, by: north}
   - {%s}
 `, strings.Join(c.steps, "}\n  - {"))
-		if got := account.Of(playText(t, text))[0].Cause; got != c.want {
-			t.Errorf("%s: decided by %s, want %s", name, got, c.want)
+		var got []string
+		for _, x := range account.Of(playText(t, text))[0].NoChance {
+			got = append(got, fmt.Sprintf("%s v%d %s", x.Capital, x.Version, x.Why))
 		}
+		if strings.Join(got, ", ") != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestSilenceThatExtendsAnAgreement(t *testing.T) {
+	p := account.Of(playText(t, `format: 2
+capitals: [a, b, c]
+horizon: 8d
+procedure: {rule: unanimous, window: 1d}
+plans: {truce: {lasts: 5d, extended_by: {members: everyone, silence: consent}}}
+script:
+  - {at: 0h, propose: truce, by: everyone}
+  - {at: 2d, crash: c}
+  - {at: 3d, extend: truce, for: 5d, by: a}
+`))[0]
+	if len(p.NoChance) != 1 || p.NoChance[0].Capital != "c" || !p.NoChance[0].IsExtension {
+		t.Errorf("got %+v", p.NoChance)
+	}
+}
+
+func TestAStoredRunWithoutTheNodesAnswersStillNamesWhoWasDown(t *testing.T) {
+	r := playText(t, `format: 2
+capitals: [a, b, c]
+script: [{at: 1d, propose: truce, by: [a, b]}, {at: 2d, crash: c}]
+`)
+	r.Unable = nil
+	if got := account.Of(r)[0].WithoutChance(); len(got) != 1 || got[0] != "c" {
+		t.Errorf("%q had no chance to vote", got)
 	}
 }

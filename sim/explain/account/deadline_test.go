@@ -66,7 +66,7 @@ func TestAnAnswerToAnEarlierTextHasItsVersion(t *testing.T) {
 	for after, want := range map[terms.Duration]string{
 		terms.Day - terms.Minute: "open: none fault=not-recorded pending; lists=not-recorded pending",
 		terms.Day:                "open: none fault=not-recorded version=1; lists=not-recorded version=1",
-		5 * terms.Day:            "adopted: kept-out fault=not-recorded version=1; lists=not-recorded version=1; lists=unheard",
+		5 * terms.Day:            "adopted: kept-out fault=not-recorded version=1; lists=not-recorded version=1",
 	} {
 		b, v := followUntil(r, after)
 		if got := south(b.Plan(v)); got != want {

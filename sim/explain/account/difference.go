@@ -38,7 +38,7 @@ func (d *difference) losses() []loss {
 		if ours[i].end != theirs[i].end {
 			counting := append(standingIn(theirs[:i+1]), joining(theirs[i+1:])...)
 			lost := d.hindered(lacking(counting, standingIn(ours[:i+1])), ours[i])
-			found := d.ofRound(lost, ours[i], theirs[i])
+			found := append(d.ofRound(lost, ours[i], theirs[i]), d.needed(d.ofMembers(ours[i].closed))...)
 			if len(found) == 0 && i > 0 {
 				return d.lateText(ours[i-1], ours[i])
 			}
@@ -74,11 +74,32 @@ func (d *difference) ofAgreement(ours, theirs []*round) []loss {
 			return c.Capital == x.Move.Capital && (c.With == NeverBound || c.Without == NeverBound)
 		})
 	})
-	later := d.afterAdoption(theirs)
+	later := append(d.ofMembers(d.run.report.EndedAt), d.afterAdoption(theirs)...)
 	if Compare(d.with, d.without) == ChangedBound {
 		return append(signing, d.needed(later)...)
 	}
 	return d.needed(append(signing, later...))
+}
+
+// ofMembers returns the votes on admissions and expulsions that faults held up, from an instant or earlier, while
+// the replay proposes the plan or has a move on it by the capital concerned. A plan keeps the voters of its proposal.
+func (d *difference) ofMembers(madeBy terms.Instant) (all []loss) {
+	record := d.replay.Record
+	for _, x := range d.run.held {
+		i := slices.IndexFunc(record, func(e terms.Entry) bool { return !e.Result.Refused && isAlike(&e.Move, &x.Move) })
+		if x.Subject() == "" || x.from > madeBy || i < 0 {
+			continue
+		}
+		overtakes := func(e terms.Entry) bool {
+			m := &e.Move
+			isAffected := m.Plan == d.with.ID && (m.Verb == terms.VerbPropose || m.Capital == x.Subject())
+			return isAffected && (x.lastsAt(m.Time) || x.refused)
+		}
+		if j := slices.IndexFunc(record[i:], overtakes); j >= 0 {
+			all = append(all, loss{d.book.machines.lost(x, record[i+j].Move.Time+1, d.run.report.EndedAt), &record[i]})
+		}
+	}
+	return all
 }
 
 // ofSigning returns the answers to the adopted text that only the votes of the replay have.
@@ -106,6 +127,7 @@ func (d *difference) afterAdoption(theirs []*round) (all []loss) {
 	}
 	for _, x := range d.run.held {
 		switch at := x.firstMissed(d.with.ID, isOfAgreement); {
+		case x.isRepeat:
 		case at != 0:
 			add(m.lost(x, at, end), x.from)
 		case x.refused || x.until == 0:
@@ -154,7 +176,7 @@ func (d *difference) hindered(missing []*terms.Entry, in *round) (all []loss) {
 func (d *difference) heldBack(m *terms.Move, in *round) *Hindrance {
 	for _, x := range slices.Backward(d.run.heldBy[m.Capital]) {
 		isTaken := x.until != 0 && !x.refused
-		if !isAlike(&x.Move, m) || x.from > in.closed || isTaken && x.until < in.closed {
+		if !isAlike(&x.Move, m) || x.isRepeat || x.from > in.closed || isTaken && x.until < in.closed {
 			continue
 		}
 		if x.precedesText(m, in) {
@@ -193,8 +215,7 @@ func (d *difference) prevented(m *terms.Move, in *round) *Hindrance {
 	}
 	if m.IsAnswer() || m.Verb == terms.VerbAmend {
 		last := max(in.opened, in.closed-1)
-		h, _ := machines.silenced(m.Capital, m.Plan, &stage{version: in.version, opened: in.opened}, last)
-		return h
+		return machines.silenced(m.Capital, m.Plan, &stage{version: in.version, opened: in.opened}, last)
 	}
 	for _, x := range d.run.dropped {
 		if isAlike(&x.Move, m) && x.First <= in.closed {

@@ -127,3 +127,10 @@ func TestAMoveThatWasTakenBeforeTheCloseIsNotHeldBack(t *testing.T) {
 		t.Errorf("got %+v", h)
 	}
 }
+
+// hasAnswered reports whether a record has an answer of a capital to any version of a plan.
+func hasAnswered(r *sim.Report, capital, plan string) bool {
+	return slices.ContainsFunc(r.Record, func(e terms.Entry) bool {
+		return e.Move.Capital == capital && e.Move.Plan == plan && e.Move.IsAnswer()
+	})
+}

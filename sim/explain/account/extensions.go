@@ -13,6 +13,8 @@ type Extension struct {
 	AskedBy []string
 	Silent  []string // their silence counted as consent
 	Without []string // they had a veto on the plan, and did not ask
+
+	event *terms.Event
 }
 
 // takeAfterAdoption notes a move on an adopted plan.
@@ -24,15 +26,12 @@ func (v *vote) takeAfterAdoption(m *terms.Move) {
 		if m.Verb != terms.VerbConsent { // a consent only joins the agreement
 			delete(v.asking, m.Capital)
 		}
-		if isOnAdoption := len(v.asking) == 0 && v.extensions == nil; isOnAdoption {
-			v.answeredLate[m.Capital] = true
-		}
 	}
 }
 
 // takeExtension notes who has asked for an extension. The event lists silent capitals too, if their silence counts.
 func (v *vote) takeExtension(e *terms.Event) {
-	x := Extension{Until: e.Until}
+	x := Extension{Until: e.Until, event: e}
 	for _, capital := range e.Capitals {
 		if v.asking[capital] {
 			x.AskedBy = append(x.AskedBy, capital)

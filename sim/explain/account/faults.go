@@ -152,30 +152,28 @@ func (b *Book) hinder(a *Answer, plan string, s *stage) {
 	}
 	a.Fault = b.machines.lostAnswer(a.Capital, plan, s, b.now)
 	hasSpoken := a.IsMove() || a.HeldBack != nil || a.Away != ""
-	hasOnlyOldVeto := a.IsMove() && a.Entry != nil && s.moves[a.Capital] == nil // a fault can have kept it from being cleared
-	if !hasSpoken || hasOnlyOldVeto {
-		a.noChance = b.machines.noChance(a.Capital, plan, s, last)
-	}
 	if a.Fault == nil && !hasSpoken {
 		a.Fault = b.machines.staleAnswer(a.Capital, plan, s, end)
 	}
-	keptOut := a.Fault != nil && a.Fault.Is != Delayed
+	isKeptOut := func() bool {
+		_, is := b.voter(a, plan, s.version).KeptOut()
+		return is
+	}
 	if a.Fault == nil && !hasSpoken {
-		a.Fault, keptOut = b.machines.silenced(a.Capital, plan, s, last)
-		if a.Fault != nil && !keptOut && s.closed != 0 && b.machines.run.isLateAnyway(a.Capital, plan) {
+		a.Fault = b.machines.silenced(a.Capital, plan, s, last)
+		if a.Fault != nil && s.closed != 0 && !isKeptOut() && b.machines.run.isLateAnyway(a.Capital, plan) {
 			a.Fault = nil
 		}
 	}
 	if a.Fault != nil && s.closed == 0 {
 		a.Fault.Pending = a.Fault.OldVersion == 0
-		keptOut = keptOut && b.ended // until then, it can still answer
 	}
-	wasAble := a.Fault == nil || a.Fault.Is == HeardLate && !keptOut
+	wasAble := a.Fault == nil || a.Fault.Is == HeardLate && !isKeptOut()
 	if wasAble && !hasSpoken && s.closed == 0 && b.isStalled() {
 		a.Fault = new(b.machines.hindrance(NoQuorum, &terms.Move{Capital: a.Capital, Plan: plan}, b.now))
-		keptOut = b.machines.run.wouldAnswer(a.Capital, plan)
 	}
-	if keptOut && !a.IsMove() {
+	canStillAnswer := s.closed == 0 && !b.ended
+	if a.Fault != nil && a.Fault.Is != Delayed && !a.IsMove() && !canStillAnswer && isKeptOut() {
 		a.Is = KeptOut
 	}
 }
@@ -206,7 +204,7 @@ func (m *machines) lostAnswer(capital, plan string, s *stage, now terms.Instant)
 	}
 	var outdated *Hindrance
 	for _, x := range m.run.heldBy[capital] {
-		if x.Plan != plan || !mayBeAnswer(&x.Move) || !x.isMissingIn(s, now) {
+		if x.Plan != plan || !mayBeAnswer(&x.Move) || x.isRepeat || !x.isMissingIn(s, now) {
 			continue
 		}
 		h := m.lost(x, cmp.Or(s.closed, now), now)
@@ -230,39 +228,44 @@ func oldVersion(m *terms.Move, present int) int {
 	return 0
 }
 
-// silenced returns the fault that hindered a capital without a move in a stage, up to an instant, or
-// nil. keptOut is false if nothing shows that the capital would have answered.
-func (m *machines) silenced(capital, plan string, s *stage, last terms.Instant) (h *Hindrance, keptOut bool) {
-	harm := func(is Harm, at terms.Instant) *Hindrance {
-		return new(m.hindrance(is, &terms.Move{Capital: capital, Plan: plan}, at))
-	}
+// silenced returns the fault that hindered a capital without a move in a stage, up to an instant, or nil.
+func (m *machines) silenced(capital, plan string, s *stage, last terms.Instant) *Hindrance {
 	for _, x := range slices.Backward(m.outages[capital]) {
 		if x.from <= last && (x.until == 0 || x.until > s.opened) {
-			return harm(Outage, last), false // nothing shows that it tried
+			return new(m.hindrance(Outage, &terms.Move{Capital: capital, Plan: plan}, last))
 		}
 	}
 	r := m.run
 	if r == nil || r.report == nil {
-		return nil, false
+		return nil
 	}
 	for _, x := range slices.Backward(r.dropped) {
 		if x.Capital == capital && x.Plan == plan && s.opened <= x.First && x.First <= last {
-			return new(m.hindrance(Dropped, &x.Move, x.First)), true
+			return new(m.hindrance(Dropped, &x.Move, x.First))
 		}
 	}
-	if r.ledger().IsDown(capital, last) {
-		return harm(Down, last), r.wouldAnswer(capital, plan)
+	return m.outOfTouch(capital, plan, s, last)
+}
+
+// outOfTouch returns the fault that kept a capital's node down at an instant, or kept the text of a stage from it, or nil.
+func (m *machines) outOfTouch(capital, plan string, s *stage, last terms.Instant) *Hindrance {
+	harm := func(is Harm, at terms.Instant) *Hindrance {
+		return new(m.hindrance(is, &terms.Move{Capital: capital, Plan: plan}, at))
+	}
+	r := m.run
+	if r.ledger().IsDown(capital, last) && r.ledger().IsDown(capital, max(last, s.opened)) { // a vote can take no time
+		return harm(Down, last)
 	}
 	for _, x := range r.report.Unheard {
 		switch {
 		case x.Capital != capital || x.Plan != plan || x.Opened != s.opened:
 		case !x.Heard || x.Until > last:
-			return harm(Unheard, max(s.opened, min(last, x.Until-1))), r.wouldAnswer(capital, plan)
+			return harm(Unheard, max(s.opened, min(last, x.Until-1)))
 		case r.report.On == "" || !r.isScripted(capital): // the script does not wait for news; a party's version has no policies
-			return harm(HeardLate, x.Until-1), r.answersWithoutFaults(capital, plan, s.version)
+			return harm(HeardLate, x.Until-1)
 		}
 	}
-	return nil, false
+	return nil
 }
 
 // addHindrances lists what faults did to a plan.
@@ -311,7 +314,7 @@ func (b *Book) heldFor(v *terms.PlanView) (all []*heldMove) {
 		default: // any plan can wait for a pledge, for example, but not for a statement or a motion on members
 			concerns = m.Verb != terms.VerbSay && m.Subject() == ""
 		}
-		if concerns && m.from <= b.now {
+		if concerns && !m.isRepeat && m.from <= b.now {
 			all = append(all, m)
 		}
 	}

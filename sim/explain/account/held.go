@@ -20,6 +20,8 @@ type heldMove struct {
 	lacked  Harm          // see [Run.missedBy]
 	refused bool
 	givenUp bool // it does not wait, but its capital can make it again
+
+	isRepeat bool // see [IsRepeat]
 }
 
 // takeFate notes a move that faults or the script have held. after is the log index of the last move before it.
@@ -40,7 +42,7 @@ func (r *Run) takeFate(m *sim.Played, after uint64) {
 		if f.HasEnded() {
 			held.until = model.NonZero(f.Ended)
 		}
-		r.hold(&heldMove{Move: m.Move, span: held, missed: f.Missed, after: after,
+		r.hold(&heldMove{Move: m.Move, span: held, missed: f.Missed, after: after, isRepeat: IsRepeat(r.report, m),
 			lacked: r.missedBy(m), refused: f.Is == sim.FateVoid, givenUp: m.GivenUp && !f.HasEnded()})
 	}
 }

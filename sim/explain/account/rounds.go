@@ -93,7 +93,7 @@ func joining(later []*round) []*terms.Entry {
 
 // isAlike reports whether two moves, of one run or of two, do the same.
 func isAlike(a, b *terms.Move) bool {
-	isOnSameThing := a.Plan == b.Plan && a.Step == b.Step && a.Term == b.Term && a.Incident == b.Incident
+	isOnSameThing := a.Plan == b.Plan && a.Step == b.Step && a.Term == b.Term && a.Incident == b.Incident && a.Subject() == b.Subject()
 	return a.Capital == b.Capital && a.Verb == b.Verb && isOnSameThing
 }
 

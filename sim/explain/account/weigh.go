@@ -108,10 +108,17 @@ func (d *difference) needed(all []loss) []loss {
 		return nil
 	}
 	whole := d.fateWithout(nil)
-	isOfTies := Compare(d.with, d.without) == ChangedBound // else a consent would be needed since it binds its party
+	var ties []TieChange // unless these are the difference, a consent would be needed since it binds its party
+	if Compare(d.with, d.without) == ChangedBound {
+		ties = OtherTies(d.with, d.without)
+	}
+	differs := func(c TieChange) bool {
+		return slices.ContainsFunc(ties, func(x TieChange) bool { return x.Capital == c.Capital })
+	}
 	matter := func(some ...loss) bool {
-		change := Compare(d.fateWithout(some), whole)
-		return change != Unchanged && (change != ChangedBound || isOfTies)
+		fate := d.fateWithout(some)
+		change := Compare(fate, whole)
+		return change != Unchanged && (change != ChangedBound || slices.ContainsFunc(OtherTies(fate, whole), differs))
 	}
 	found := terse.Filter(all, func(x loss) bool { return matter(x) })
 	for _, x := range all {

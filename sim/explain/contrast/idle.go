@@ -41,6 +41,16 @@ func (x *comparison) markIdle() {
 	}
 }
 
+// markRepeats marks the answers that only repeat one which has counted. Even as the only direct difference, they explain nothing.
+func (x *comparison) markRepeats() {
+	for _, p := range x.pairs {
+		m := p.moves[Changed]
+		if m != nil && !p.isEdited && m.isStalled() && x.isRelevant(p) && account.IsRepeat(x.runs[Changed].Report, m.Played) && !x.leadsToOthers(p) {
+			p.isIdle = true
+		}
+	}
+}
+
 // mostWeighed is the size up to which each move of a group is also judged alone.
 const mostWeighed = 12
 

@@ -13,7 +13,7 @@
 The run ended without a quorum, so no more moves could be committed. This is a technical failure, not a political decision.
 
 Also in this run:
-Because of a partition, Kyiv's consent to “The Paris text” was still not recorded when the run ended. Because of a partition, Moscow could not commit a vote when the run ended. It is not known whether the fault changed the outcome.
+A partition kept Kyiv's consent from counting. A partition kept Moscow from voting. It is not known whether the fault changed the outcome.
 technical: Kyiv's consent to “The Paris text”, made on 4 March 2025, 15:00, was never recorded: no quorum.
 technical, for context: 3 March 2025, 15:00: Fault: partition London, Paris | Kyiv | Moscow, Washington.
 technical: 4 March 2025, 15:00: The run continues before the nodes are ready: votes were still in flight after 30 s of Raft time.]]></error>
@@ -25,7 +25,7 @@ technical: 4 March 2025, 15:00: The run continues before the nodes are ready: vo
 		<testcase name="exactly-once" classname="one-month-truce.check" time="0.000"></testcase>
 		<testcase name="outcome" classname="one-month-truce.check" time="0.000"></testcase>
 		<system-out><![CDATA[The run ended without a quorum, so no more moves could be committed. This is a technical failure, not a political decision.
-Because of a partition, Kyiv's consent to “The Paris text” was still not recorded when the run ended. Because of a partition, Moscow could not commit a vote when the run ended. It is not known whether the fault changed the outcome.
+A partition kept Kyiv's consent from counting. A partition kept Moscow from voting. It is not known whether the fault changed the outcome.
 technical: Kyiv's consent to “The Paris text”, made on 4 March 2025, 15:00, was never recorded: no quorum.
 technical, for context: 3 March 2025, 15:00: Fault: partition London, Paris | Kyiv | Moscow, Washington.
 technical: 4 March 2025, 15:00: The run continues before the nodes are ready: votes were still in flight after 30 s of Raft time.]]></system-out>

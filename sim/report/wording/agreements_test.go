@@ -172,7 +172,7 @@ func TestNoFaultIsBlamedForAnAnswerThatIsLateAnyway(t *testing.T) {
 	for _, fault := range []string{"crash: isle", "crash: isle, for: 5d", "isolate: isle, for: 5d"} {
 		steps := "  - {at: day 3, " + fault + "}\n" + majorityPeace + "  - {at: day 6, object: peace, by: isle}\n"
 		got := reporttest.Story(t, reporttest.PlayOnMachines(t, majorityTruce+steps), report.Options{Width: 1000})
-		if strings.Contains(got, "could no longer vote") || strings.Contains(got, "did not hear about the vote") {
+		if strings.Contains(got, "from voting") || strings.Contains(got, "no chance to vote") {
 			t.Errorf("%s is blamed:\n%s", fault, got)
 		}
 	}

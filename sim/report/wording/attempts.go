@@ -104,7 +104,7 @@ func (w Words) attempt(a account.Answer, who []string) string {
 	case a.Fault.Move.Verb != "":
 		return w.Failures(a.Fault.By) + " " + FillIn(w.didTo(a.Fault), owned(&a.Fault.Move))
 	case a.Is != account.KeptOut && !w.isPending(a.Fault) && a.Fault.Is != account.HeardLate: // nothing shows that it would have answered
-		return w.Failures(a.Fault.By) + " may have affected " + them
+		return w.Failures(a.Fault.By) + " left " + them + " no chance to vote"
 	}
 	return w.Failures(a.Fault.By) + " " + FillIn(w.hindering(a.Fault), them)
 }
@@ -219,7 +219,6 @@ func (w Words) SilenceLines(p *account.Plan) (lines []string) {
 	}
 	for _, s := range p.Stages {
 		add("Silence counted as consent", w.InStage(p.View.Procedure, s.Name), "", w.byAttempt(s.Answers, account.Answer.BySilence))
-		lines = append(lines, w.noChanceLines(s)...)
 	}
 	awaited := w.Book.Awaited(p)
 	isAwaited := func(a account.Answer) bool { return slices.Contains(awaited, a.Capital) }
@@ -247,29 +246,4 @@ func (w Words) sameArticles(v *terms.PlanView, a account.Answer) string {
 		return y == nil || !y.Value.Equal(x.Value)
 	}
 	return terse.Only(len(then) == len(v.Terms) && !slices.ContainsFunc(then, isGone), ", which has the same terms")
-}
-
-// noChanceLines names the capitals whose silence counted as consent although they had no chance to answer.
-// It leaves out those for which the line about their silence names that fault, and not an earlier attempt.
-func (w Words) noChanceLines(s account.Stage) []string {
-	isLeftOut := func(a account.Answer) bool {
-		isNamed := a.Fault != nil && a.Attempt() == account.NoAttempt
-		return !a.BySilence() || account.NoChance(a) == nil || isNamed || w.Book.IsForParty()
-	}
-	capitalOf := func(a account.Answer) string { return a.Capital }
-	return Grouped(slices.DeleteFunc(slices.Clone(s.Answers), isLeftOut), capitalOf, func(a account.Answer, who []string) string {
-		lead := w.ListAll(who) + " had no chance to vote"
-		nodes := w.Its(who) + " node" + terse.Only(len(who) > 1, "s")
-		hindrance := account.NoChance(a)
-		stopped := Stopped(slices.ContainsFunc(hindrance.By, func(f *account.Failure) bool { return f.Pauses(a.Capital) }))
-		switch {
-		case len(hindrance.By) == 0: // as in a report that hides the nodes
-			return lead + ", because of a fault."
-		case hindrance.Is == account.Unheard:
-			return lead + ": " + nodes + " never heard about the vote."
-		case len(who) > 1:
-			return lead + ": " + nodes + " were " + stopped + " when the vote closed."
-		}
-		return lead + ": " + nodes + " was " + stopped + " when the vote closed."
-	})
 }

@@ -38,11 +38,14 @@ func (t Contraster) ChangedBy(p *account.Plan) (clause string, named []*account.
 		return t.Located(p.Timely()) + t.keptOpen(p, ", since the nodes could not commit"), p.Timely()
 	}
 	r := t.delayedRow(p)
+	isStale := func(h account.Hindrance) bool { return h.IsStale() }
 	switch {
 	case p.Through != "":
 		return t.Located(p.Timely()) + t.changedThrough(p), p.Timely()
 	case r != nil && len(p.Deciding) == 0:
 		named = slices.DeleteFunc(slices.Clone(r.Delay.By), func(f *account.Failure) bool { return !IsOfSteps(p.Culprits)(f) })
+	case slices.ContainsFunc(p.Deciding, isStale): // such an answer would not have counted in time either
+		return t.directCause(p), p.Behind(p.Deciding)
 	case r != nil && r.Cells[contrast.Changed].State != contrast.Uncommitted: // otherwise the row has no time to add
 		named = p.Behind(p.Deciding)
 	case len(p.Deciding) > 0:

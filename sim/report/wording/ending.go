@@ -77,7 +77,7 @@ func (w Words) EndingOf(p *account.Plan, c Circumstances) PlanEnding {
 		w.addVote(&e, c)
 		e.Lines = append(e.Lines, w.textLines(v, c.Shown)...)
 	}
-	switch fault := (Line{Text: w.Technical(p), Machine: true, Kind: AboutFault}); {
+	switch fault := (Line{Text: e.Faults.paragraph(p), Machine: true, Kind: AboutFault}); {
 	case fault.Text == "":
 	case p.Cause == account.Fault:
 		e.Lines = slices.Insert(e.Lines, 0, fault)

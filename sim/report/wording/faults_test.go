@@ -158,7 +158,7 @@ func TestWhatAFaultDoesToAMove(t *testing.T) {
 			has:    "kept its veto from counting"},
 		"no fault is suspected if the replay has the party's answer": {stages: twice,
 			script: []string{"at: 1h, crash: south, for: 4d", "at: 1d, consent: truce, by: south"},
-			has:    "(?s)the crash(es)? did not change the outcome.*truce lapsed;", lacks: "not known"},
+			has:    "(?s)the crash(es)? did not change the outcome.*truce lapsed", lacks: "not known"},
 		"a deadline is told where it was recorded": {stages: both,
 			script: []string{noQuorum + ", for: 5d", consents},
 			has:    "(?s)day 7.*deadline of day 4, not committed until now.*LAPSED", lacks: "(?m)^day 4"},

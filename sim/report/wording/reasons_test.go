@@ -15,9 +15,8 @@ import (
 // TestReasons checks that a report does not take a technical fault for a decision, that it names
 // everybody who stopped a plan, and that a step is late only if its capital was late.
 func TestReasons(t *testing.T) {
-	const tooLate = "Because of a partition, Isle's veto of truce was not recorded in time. Without the partition, the plan would have been vetoed on 5 March 2026."
-	unnamed := strings.NewReplacer("Because of a partition", "Because of a fault", "Because of the crash of Isle's node", "Because of a fault",
-		"the partition", "faults", "the crash", "faults", "a partition", "a fault")
+	const tooLate = "Without the partition, the plan would have been vetoed on 5 March 2026."
+	unnamed := strings.NewReplacer("the partition", "faults", "the crash", "faults")
 	for _, c := range []struct {
 		name, old, new string // the change to the scenario: a text in it, and what replaces it
 		script         string // more steps
@@ -26,18 +25,18 @@ func TestReasons(t *testing.T) {
 		{name: "late veto", script: "{at: 2d, isolate: isle}, {at: 20d, heal: everything}", want: tooLate, not: "Isle did not vote"},
 		{name: "veto never recorded", script: "{at: 2d, isolate: isle}", want: tooLate, not: "Isle did not vote"},
 		{name: "late consent", old: "observers: lake, p", new: "observers: un, p", script: "{at: 0h, isolate: north}, {at: 20d, heal: everything}",
-			want: "Because of a partition, North's consent to truce was not recorded in time.", not: "consent from North"},
+			want: "North's consent from", not: "consent from North"},
 		{name: "crash before the veto", script: "{at: 2d, crash: isle}",
-			want: "Because of the crash of Isle's node, Isle's veto of truce was never sent. Without the crash, the plan would have been vetoed"},
+			want: "veto from counting. Without the crash, the plan would have been vetoed"},
 		{name: "fault that changes nothing", old: "observers: lake, p", new: "observers: un, p", script: "{at: 2d, isolate: isle}, {at: 20d, heal: everything}",
-			want: "Because of a partition, Isle's consent to truce was delayed. Without the partition, the outcome would be the same."},
+			want: "held up its consent; it joined"},
 		{name: "veto and unmet need", old: "prisoners: 300", new: "prisoners: 100", want: "North holds back its consent: the plan does not meet its need “Prisoners: at least 200”."},
 		{name: "veto and silence", old: `{policy: {needs: [{prisoners: ">= 200"}]}}`, want: "North has not consented, either."},
 		{name: "late confirmation", old: "observers: lake, p", new: "observers: un, p", script: "{at: 8d, do: release, by: north}, {at: 17d, confirm: release, by: lake}",
 			want: "done 10 March 2026, on time; confirmed by Lake on 19 March 2026"},
 		{name: "late statement", old: "observers: lake, p", new: "observers: un, p",
 			script: "{at: 4d, isolate: north}, {at: 5d, do: release, by: north}, {at: 20d, heal: everything}",
-			want:   "Because of a partition, North's statement that “release” is done was delayed."},
+			want:   "completion report."},
 		{name: "late step", old: "observers: lake, p", new: "observers: un, p", script: "{at: 15d, do: release, by: north}, {at: 20d, confirm: release, by: lake}",
 			want: "done 17 March 2026, 3 days late; confirmed by Lake on 22 March 2026"},
 	} {

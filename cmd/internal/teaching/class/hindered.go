@@ -7,6 +7,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/sim/observe/keptout"
 )
 
 // This file finds the capitals that a fault has kept out of a vote, so that no page tells the fault
@@ -59,21 +60,33 @@ func (c *Class) hadFaults(r *room) bool {
 	})
 }
 
-// lostVote returns a capital's last vote that was not recorded, unless a later move has replaced it.
-// Without an answer that still counts, the vote must have been cast since the last text was
-// proposed, although the phone may have shown an earlier one. The caller holds c.mu.
+// lostVote returns a capital's last vote that was not recorded, or nil. It must have been cast since the last text
+// was proposed, although the phone may have shown an earlier one, or since an older answer that still counts.
+// The caller holds c.mu.
 func (c *Class) lostVote(r *room, t *recap.Table, capital string) *incident {
-	since := lastProposal(t)
+	since := lastProposal(t).Result.Sequence
 	if last := answerOf(t, capital); last != nil {
-		since = last.Entry
+		since = min(since, last.Entry.Result.Sequence)
 	}
 	for _, x := range slices.Backward(c.state.incidentsIn(r.number)) {
 		isVote := x.Kind == notRecorded && x.Move.Capital == capital && x.Move.IsAnswer()
-		if isVote && x.After >= since.Result.Sequence && !c.recordedLate(r, &x) {
+		if isVote && x.After >= since && !c.recordedLate(r, &x) {
 			return &x
 		}
 	}
 	return nil
+}
+
+// isKeptOut reports whether the hindrance has kept an answer out. No replay shows what a student would have done.
+func (h hindrance) isKeptOut(t *recap.Table) bool {
+	answer := answerOf(t, h.capital)
+	voter := keptout.Voter{HasAnswered: answer != nil, IsUnable: h.outage != ""}
+	if x := h.lost; x != nil {
+		voter.Lost = []keptout.Lost{{Verb: x.Move.Verb, IsForOlderText: x.Move.Version < t.Plan.Version,
+			WasMadeAgain: answer != nil && x.After < answer.Entry.Result.Sequence}}
+	}
+	_, is := voter.KeptOut()
+	return is
 }
 
 // hindrances returns the parties that a fault has kept out of the vote on the last text, in the
@@ -93,7 +106,7 @@ func (c *Class) hindrances(r *room, t *recap.Table) (all []hindrance) {
 			recorded, _ := c.answerIn(&e.Entry.Move)
 			h.earlier = recorded.Kind
 		}
-		if h.outage != "" || h.lost != nil {
+		if h.isKeptOut(t) {
 			all = append(all, h)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -132,6 +133,9 @@ func marksOf(g *lesson.Grade) string {
 	return b.String()
 }
 
+// aboutFaults finds a verdict on faults, to the end of its feedback. It counts and locates the steps of the file.
+var aboutFaults = regexp.MustCompile(`(?m) (A fault changed the outcome|[^.]* did not change the outcome).*$`)
+
 // TestSpellingChangesNoMark respells the right and wrong answers. Of those whose runs take long, it asks only
 // whether the task allows them.
 func TestSpellingChangesNoMark(t *testing.T) {
@@ -149,7 +153,7 @@ func TestSpellingChangesNoMark(t *testing.T) {
 						return fmt.Sprintln("allowed:", lesson.Allows(l, text))
 					}
 					files[l.Edit] = []byte(text)
-					return marksOf(grade(t, l, files, 1))
+					return aboutFaults.ReplaceAllString(marksOf(grade(t, l, files, 1)), "")
 				}
 				text := string(files[l.Edit])
 				want := mark(text)

@@ -11,6 +11,7 @@ import (
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
+	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/text"
 )
 
@@ -86,15 +87,16 @@ func (f *faulted) isPolitical() bool {
 func (f *faulted) verdict(plan string) recap.Moment {
 	v, m := f.view(plan), f.Standing(plan, true)
 	told := f.Wording.Book.Plan(v)
-	isUndecided := v.Outcome == terms.Open
+	ending := f.Wording.EndingOf(told, wording.Circumstances{})
+	faults, isUndecided := strings.Join(ending.Faults.Sentences(), " "), v.Outcome == terms.Open
 	switch {
 	case len(f.report.Voteless) > 0 && isUndecided:
 		m.Headline, m.Badge, m.BadgeSymbol = "Too few voting nodes.", "UNKNOWN", recap.Open
-		m.Reason = text.OneLine("There are not enough Raft voters to elect a leader. " + strings.Join(f.Wording.Hindrances(told), " "))
+		m.Reason = text.OneLine("There are not enough Raft voters to elect a leader. " + faults)
 	case f.report.CannotCommit && isUndecided:
 		m.Headline, m.Badge, m.BadgeSymbol = "The nodes cannot commit moves.", "UNKNOWN", recap.Open
 		m.Reason = text.OneLine("A quorum is connected, but Raft is not " +
-			"making progress. " + strings.Join(f.Wording.Hindrances(told), " "))
+			"making progress. " + faults)
 	case f.report.NoQuorum && isUndecided:
 		m.Headline, m.Badge, m.BadgeSymbol, m.Reason = "Too few nodes are connected.", "UNKNOWN", recap.Open, repairs(f.Conference, f.events)
 	case told.Cause != account.Parties, told.FailsOtherwise():

@@ -27,14 +27,14 @@ func lastPlanOf(t *testing.T, run *Run) string {
 	return oneSpaced(string(data))
 }
 
-func TestThePageSaysPerhapsAfterAnAmendment(t *testing.T) {
+func TestThePageNamesTheCrashOfAVetoHolder(t *testing.T) {
 	for _, crash := range []string{"1h", "day 2"} { // before the veto, and after it
 		got := lastPlanOf(t, playUntraced(t, southHasAVeto+`  - {at: 2h, veto: truce, citing: buffer, by: south}
   - {at: `+crash+`, crash: south, for: 5d}
   - {at: day 2, amend: truce, set: {buffer: 19 km}, by: north}
   - {at: day 2, consent: truce, by: isle}
 `))
-		if !strings.Contains(got, "Perhaps the crash") || strings.Contains(got, "did not change the outcome") {
+		if !strings.Contains(got, "adopted without its vote; the crash of South's node") {
 			t.Errorf("crash at %s: %s", crash, got)
 		}
 	}

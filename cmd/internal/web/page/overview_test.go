@@ -106,11 +106,10 @@ func checkOverview(t *testing.T, overview string, plans []jsonPlan) {
 		}
 	}
 	changed, _ := named("changed the outcome")
-	doubtful, _ := named("may have changed the outcome")
 	isSame := func(a, b []string) bool {
 		return slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
 	}
-	if !isSame(doubtful, causes["maybe-fault"]) || !isSame(changed, slices.Concat(causes["fault"], doubtful)) {
+	if !isSame(changed, causes["fault"]) {
 		t.Errorf("the causes are %v: %s", causes, overview)
 	}
 }
@@ -151,7 +150,7 @@ func TestTheOverviewAgreesWithTheJSONReport(t *testing.T) {
 			run := play(t, "several.yaml", []byte(grown.Several(seed)))
 			overview := lastOverview(new(filmOf(run)))
 			checkOverview(t, overview, jsonPlans(t, run))
-			overview, _, _ = strings.Cut(overview, " Adopted without ") // why tells that with each plan
+			overview = regexp.MustCompile(` Adopted without [^.]*\.`).ReplaceAllString(overview, "") // why tells that with each plan
 			if got := overviewOfWhy(t, run); got != overview {
 				t.Errorf("why begins with %q, and the page with %q", got, overview)
 			}
@@ -198,27 +197,6 @@ script:
 	const want = "1 of 2 plans is in force: “Truce” (second). Lapsed: “Truce” (first)."
 	if got := lastOverview(new(filmOf(play(t, "plans.yaml", []byte(file))))); got != want {
 		t.Errorf("got %q, want %q", got, want)
-	}
-}
-
-func TestAFaultIsNotHarmlessIfItMayHaveStoppedARequiredPlan(t *testing.T) {
-	const file = `format: 2
-capitals: [north, south, isle]
-procedure: {rule: unanimous, window: 5d}
-plans: {land: {requires: justice}, justice: {}}
-script:
-  - {at: day 1, propose: land, by: north}
-  - {consent: land, by: [south, isle]}
-  - {propose: justice, by: north}
-  - {consent: justice, by: south}
-  - {at: day 2, crash: isle}
-`
-	for script, isHarmless := range map[string]bool{file: false, strings.Replace(file, "consent: justice", "object: justice", 1): true} {
-		states := filmOf(play(t, "plans.yaml", []byte(script))).Plans
-		land := states[len(states)-2]
-		if land.Plan != "land" || (land.Harmless != "") != isHarmless {
-			t.Errorf("the page says %q of %s in\n%s", land.Harmless, land.Plan, script)
-		}
 	}
 }
 

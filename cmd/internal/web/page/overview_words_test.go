@@ -29,8 +29,8 @@ func TestTheSentencesOfAnOverview(t *testing.T) {
 			{Name: "a", Ending: overview.Vetoed}, truce, {Name: "b", Ending: overview.CannotStart}, aid, {Name: "c", Ending: overview.Vetoed}},
 		"1 of 3 plans would be in force: truce. Vetoed: a. Would be vetoed: b.": {
 			truce, {Name: "a", Ending: overview.Vetoed}, {Name: "b", Ending: overview.Vetoed, IsComputed: true}},
-		"Both plans are in force. A partition changed the outcome of a. A fault may have changed the outcome of b.": {
-			{Name: "a", Ending: overview.InForce, ChangedBy: "a partition"}, {Name: "b", Ending: overview.InForce, IsDoubtful: true}},
+		"Both plans are in force. A partition changed the outcome of a. A fault left a capital no chance to vote on b.": {
+			{Name: "a", Ending: overview.InForce, ChangedBy: "a partition"}, {Name: "b", Ending: overview.InForce, HasNoChance: true}},
 		"All 3 plans are in force. Faults changed the outcome of a, b and c.": {
 			{Name: "a", Ending: overview.InForce, ChangedBy: "a partition"}, {Name: "b", Ending: overview.InForce, ChangedBy: "a slow link"},
 			{Name: "c", Ending: overview.InForce, ChangedBy: "a cut link"}},

@@ -42,7 +42,7 @@ func TestEveryStringIsClassified(t *testing.T) {
 			}
 		}
 	}
-	for _, root := range []any{model.Scenario{}, sim.Item{}, sim.Wait{}, sim.Unheard{}, policy.Grounds{}} {
+	for _, root := range []any{model.Scenario{}, sim.Item{}, sim.Wait{}, sim.Unheard{}, sim.Unable{}, policy.Grounds{}} {
 		check(reflect.TypeOf(root))
 	}
 }

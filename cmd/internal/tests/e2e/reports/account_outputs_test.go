@@ -98,7 +98,7 @@ var (
 	becauseOfFault = regexp.MustCompile(`s: truce [^;]*(?:,|adopted|terms|text|bound) because [^;]*(?:crash|partition)`)
 )
 
-var namesLostAnswer = regexp.MustCompile(`(veto|objection|consent) (of|to) truce was (not recorded in time|dropped)`)
+var namesLostAnswer = regexp.MustCompile(`(kept|held up) \S+ (veto|objection|consent)`)
 
 // checkTop checks all moments of a page for guesses, and the last for its answers and its outcome. It returns that moment.
 func checkTop(t *testing.T, output string, moments []recap.Moment, v *terms.PlanView, want answers) recap.Moment {
