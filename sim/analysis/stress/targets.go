@@ -271,6 +271,9 @@ func (s *search) canHinderOthers() bool {
 	if s.file.Scenario.ChangesMembers() { // any member can hold up an admission or an expulsion
 		return true
 	}
+	if s.file.Scenario.UsesSeconds && s.hitsALeader() { // the others can miss a deadline during the election
+		return true
+	}
 	out := map[string]bool{}
 	for _, p := range s.file.Scenario.Parties {
 		if s.hits(p.Capital) {
@@ -291,6 +294,11 @@ func (s *search) canHinderOthers() bool {
 	}
 	voters := s.voters()
 	return len(voters)-len(out) <= len(voters)/2
+}
+
+// hitsALeader reports whether a node of the target leads at some time of the run without an added fault.
+func (s *search) hitsALeader() bool {
+	return slices.ContainsFunc(s.base.Timeline, func(it sim.Item) bool { return it.Kind == sim.ItemElection && s.hits(it.Capital) })
 }
 
 func (s *search) possible(starts []terms.Duration) []terms.Duration {
