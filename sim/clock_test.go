@@ -212,3 +212,58 @@ func TestALeadersBackoffDoesNotUseUpTheWaitAfterARepair(t *testing.T) {
 		t.Errorf("the run ends without a leader\n%s", text)
 	}
 }
+
+// Each script once gave a wrong result, or a panic.
+func TestEdgesOfTheClock(t *testing.T) {
+	const proposal = "{at: 0s, propose: truce, terms: {zone: wide}, by: a}, "
+	for name, rest := range map[string]string{
+		"a paused leader's request to a crashed node": `
+script: [{at: 1s, crash: c}, {at: 1100ms, pause: a, for: 100ms, repeat: 40, every: 201ms}]
+expect: [{node: c, role: down}]`,
+		"an expectation does not overtake the steps of an earlier time": `
+script: [{at: 1min, crash: a}, {at: 1min, restart: a}]
+expect: [{at: 1min, node: a, role: follower}, {at: 61s, node: a, role: follower}]`,
+		"a second deadline during an election": `
+procedure: {rule: majority, window: 3s}
+script: [` + proposal + `{at: 1s, propose: aid, terms: {zone: narrow}, by: b}, {at: 2.9s, crash: a}, {at: 4.2s, consent: aid, by: c}]
+expect: [{plan: aid, outcome: lapsed}]`,
+		"the leader records a deadline, and not the first capital": `
+procedure: {rule: majority, window: 5s}
+script: [` + proposal + `{at: 1s, chair: b}, {at: 2s, slow: [a, b], by: 200ms}, {at: 2s, slow: [c, b], by: 150ms}, {at: 4.9s, consent: truce, by: c}]
+expect: [{plan: truce, outcome: lapsed}]`,
+		"a node is cut off while it records a deadline": `
+procedure: {rule: unanimous, window: 3s}
+script: [` + proposal + `{at: 1s, slow: everything, by: 100ms}, {at: 3.05s, isolate: a}]
+expect: [{at: 20s, plan: truce, outcome: lapsed}]`,
+		"a deadline at the horizon": `
+horizon: 10s
+procedure: {rule: unanimous, window: 10s}
+script: [` + proposal + `{at: 1s, slow: everything, by: 50ms}]
+expect: [{plan: truce, outcome: lapsed}]`,
+		"a move does not count from a time at which nobody led": `
+procedure: {rule: majority, window: 1h}
+script: [` + proposal + `{at: 2s, crash: a}, {at: 2s, consent: truce, by: b}, {at: 2.1s, crash: c, for: 10s}]
+expect: [{plan: truce, outcome: adopted}, {recorded: consent, within: 11s, not: true}]`,
+	} {
+		s := parseText(t, "format: 2\ncapitals: [a, b, c]"+rest)
+		for seed := range int64(4) {
+			if r := playWith(t, s, sim.Options{Seed: new(seed + 1)}); !r.Held() {
+				t.Errorf("%s, with seed %d: got %+v", name, seed+1, r.Findings)
+			}
+		}
+	}
+}
+
+// The model would let the consent decide the vote, and never reach the deadline that the election misses.
+func TestModelGivesWayIfADeadlineFollowsAFaultClosely(t *testing.T) {
+	program, err := sim.Compile(parseText(t, `format: 2
+capitals: [a, b, c]
+procedure: {rule: majority, window: 121s}
+script: [{at: 0s, propose: truce, terms: {zone: wide}, by: a}, {at: 2min, crash: a}, {at: 2min, consent: truce, by: b}]`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := program.PlayFaults(1); !errors.Is(err, sim.ErrNeedsRaft) {
+		t.Errorf("got %v, want %v", err, sim.ErrNeedsRaft)
+	}
+}

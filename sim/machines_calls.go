@@ -35,11 +35,15 @@ func (ms *machines) request(until time.Duration, request, late func()) bool {
 		request()
 		return true
 	}
-	done := begin(request)
-	if ms.waitFor(done, until) {
+	return ms.awaitCall(until, call{begin(request), late})
+}
+
+// awaitCall is like request, for one that has begun.
+func (ms *machines) awaitCall(until time.Duration, c call) bool {
+	if ms.waitFor(c.done, until) {
 		return true
 	}
-	ms.calls = append(ms.calls, call{done, late})
+	ms.calls = append(ms.calls, c)
 	return false
 }
 

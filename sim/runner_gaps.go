@@ -23,16 +23,19 @@ func (r *runner) runGap() (hasNews bool) {
 		return false
 	}
 	r.reporter.examineBefore(r.present() + 1)
-	if ms.isHurried() && r.agenda.isAtHorizon() {
+	isAtWork := func() bool { return len(ms.calls) > 0 || r.moves.hasUnreadTry() }
+	if ms.isHurried() && r.agenda.isAtHorizon() && (!isAtWork() || ms.leader() == "") { // what is due at the horizon still counts
 		return false
 	}
 	if ms.faulted || r.agenda.hasFractions {
 		ms.watch.emit(Event{Kind: EventGap, Since: ms.since})
 	}
 	limit, before := ms.limit(), ms.journal.activity()
-	isNews := func() bool { return ms.journal.activity() != before || ms.hasEndedCall() || r.moves.hasEndedTry() }
+	isNews := func() bool {
+		return ms.journal.activity() != before || ms.hasEndedCall() || r.moves.hasEndedTry() || r.submitter.hasStrandedTry()
+	}
 	isUrgent := func() bool { return ms.isHurried() && isNews() }
-	isBusy := func() bool { return len(ms.calls) > 0 || r.moves.hasUnreadTry() || !ms.isQuiet() }
+	isBusy := func() bool { return isAtWork() || !ms.isQuiet() }
 	if ms.isOwed {
 		r.recorder.settleUntil(limit, isUrgent)
 	}
@@ -60,13 +63,16 @@ func (r *runner) runGap() (hasNews bool) {
 // look checks the expectations whose time has come while the nodes work, and returns the Raft time of the next one.
 // It ends no wait, so expectations do not change the run.
 func (r *runner) look() time.Duration {
-	for i := 0; i < len(r.reporter.dated); i++ {
+	for i := 0; i < len(r.reporter.dated); {
 		due := r.reporter.dated[i].at
 		ahead := due - r.present()
 		if ahead <= 0 { // it waits for the steps of the present
+			i++
 			continue
 		}
-		if ahead >= longGap || ahead >= r.agenda.gap() || !r.machines.faulted && due.Fraction() == 0 && r.fraction == 0 {
+		isWhole := due.Fraction() == 0 && r.fraction == 0
+		stepsWait := r.agenda.isDueNow() && !r.machines.isHurried()
+		if ahead >= longGap || ahead >= r.agenda.gap() || stepsWait || isWhole && !r.machines.faulted {
 			return never
 		}
 		// The nanosecond keeps it from sharing an instant with the timeout of a request.
@@ -74,8 +80,7 @@ func (r *runner) look() time.Duration {
 			return at
 		}
 		r.recorder.collect()
-		r.reporter.examineBefore(due + 1)
-		i = -1
+		r.reporter.examine(i)
 	}
 	return never
 }

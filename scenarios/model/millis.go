@@ -30,8 +30,7 @@ func (m Millis) RoundedUp() terms.Duration { return (m + Second - 1).Whole() }
 // Duration converts an amount of at most 290 years.
 func (m Millis) Duration() time.Duration { return time.Duration(m) * time.Millisecond }
 
-// String writes the amount as a file can: "2d", "1500ms" or "1h2s500ms". It has no decimal point, since a file
-// could mean 1250 seconds by 1.250s.
+// String writes the amount as a file can: "2d", "1500ms" or "1h2s500ms".
 func (m Millis) String() string {
 	switch {
 	case m.Fraction() == 0:

@@ -237,7 +237,7 @@ func (t *teller) queued(m *sim.Played) string {
 
 // scheduled says when a late move was due.
 func (t *teller) scheduled(m *sim.Played) string {
-	return text.Unbroken("(scheduled for " + t.Since(m.Fate.Due) + ")")
+	return text.Unbroken("(scheduled for " + t.Plus(m.Fate.DueFraction).Since(m.Fate.Due) + ")")
 }
 
 var fateMarks = map[sim.FateKind]string{sim.FateLost: "lost", sim.FateNotMade: "never", sim.FateUnknown: "?"}

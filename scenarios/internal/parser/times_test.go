@@ -10,6 +10,7 @@ import (
 
 func TestTimesTakeMilliseconds(t *testing.T) {
 	for step, want := range map[string][]model.Millis{ // the first and last time of each round, and the end of the fault
+		"at: 1.005s, for: 1.250 s":                        {1005, 1005, 2255},
 		"at: 1.5s, for: 300ms":                            {1500, 1500, 1800},
 		"at: 1m1s500ms, until: 62.25s":                    {61500, 61500, 62250},
 		"at: day 1 00:00:01.5, until: day 1 00:00:02.025": {1500, 1500, 2025},

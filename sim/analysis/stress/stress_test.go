@@ -282,3 +282,18 @@ script:
 		}
 	}
 }
+
+// Alder's only move is long committed, but the election after its crash outlasts the vote.
+func TestAShortCrashOfTheLeaderIsTriedAtTheMovesOfOthers(t *testing.T) {
+	r, told := stressed(t, `format: 2
+capitals: [alder, birch, cedar]
+procedure: {members: [cedar], rule: unanimous, window: 3s}
+script:
+  - {at: 0s, propose: truce, terms: {buffer: 20 km}, by: alder}
+  - {at: 2s, consent: truce, by: cedar}
+`, nil)
+	isOfElection := func(f *stress.Finding) bool { return f.Kind == stress.Crash && f.Capital == "alder" && f.For == 1 }
+	if !slices.ContainsFunc(r.Findings, isOfElection) || !strings.Contains(told, "fraction of a second") {
+		t.Errorf("want a crash of Alder for a second, and that shorter ones were not tried, in\n%s", told)
+	}
+}

@@ -23,7 +23,7 @@ func (x *comparison) rowOf(p *pair) Row {
 		}
 	}
 	if m := p.moves[Changed]; m.isStalled() && !m.Fate.IsWithheld() {
-		r.Delay = &Delay{From: max(m.Fate.Due, m.Fate.Made), By: x.runs[Changed].delaying(m)}
+		r.Delay = &Delay{From: max(m.Fate.Due, m.Fate.Made), Fraction: m.Fate.MadeFraction, By: x.runs[Changed].delaying(m)}
 	}
 	return r
 }
@@ -54,7 +54,7 @@ func (p *pair) stage() string {
 
 func (x *comparison) cellOf(p *pair, side int) Cell {
 	r, m, other := x.runs[side], p.moves[side], p.moves[1-side]
-	c := Cell{State: m.state(), At: m.committedAt(), Version: m.answered()}
+	c := Cell{State: m.state(), At: m.committedAt(), Fraction: m.fraction(), Version: m.answered()}
 	if m == nil {
 		c.Remark = x.hindranceOf(p, side)
 		return c

@@ -31,7 +31,7 @@ func commonDelay(a, b *Delay) *Delay {
 	if a == nil || b == nil || a.From != b.From {
 		return nil
 	}
-	return &Delay{From: a.From, By: slices.Concat(a.By, b.By)}
+	return &Delay{From: a.From, Fraction: a.Fraction, By: slices.Concat(a.By, b.By)}
 }
 
 // foldUnmade folds the rows that count in one run, and were never made or waited in vain in the other.

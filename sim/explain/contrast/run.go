@@ -36,7 +36,8 @@ type move struct {
 	closing *terms.Event // the last event that it had to come before, and did not
 	pair    *pair
 
-	lateCommit terms.Instant // when a text was committed, if that was after the time of its entry; otherwise 0
+	lateCommit   terms.Instant // when a text was committed, if that was after the time of its entry; otherwise 0
+	lateFraction model.Millis
 }
 
 func read(r *sim.Report) *run {
@@ -113,7 +114,7 @@ func (r *run) add(it *sim.Item, version int, events []terms.Event) {
 		m.closing = closingOf(played, events)
 	}
 	if makesText(&m.Move) && m.state() == Counted {
-		m.lateCommit = it.CommittedAt
+		m.lateCommit, m.lateFraction = it.CommittedAt, it.CommittedFraction
 	}
 	for _, step := range m.SetsOff {
 		r.triggers[step] = m
@@ -262,6 +263,19 @@ func (m *move) committedAt() terms.Instant {
 		return m.lateCommit
 	}
 	return m.at()
+}
+
+// fraction returns the fraction of a second that committedAt leaves out.
+func (m *move) fraction() model.Millis {
+	switch {
+	case m == nil:
+		return 0
+	case m.lateCommit != 0:
+		return m.lateFraction
+	case m.Fate.HasEnded():
+		return m.Fate.EndedFraction
+	}
+	return m.Fate.DueFraction
 }
 
 func (m *move) isStalled() bool { return m != nil && (m.Fate.Stalled || m.lateCommit != 0) }

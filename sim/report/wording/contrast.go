@@ -128,7 +128,7 @@ func (t Contraster) cell(r *contrast.Row, side int) string {
 	case r.Kind == contrast.Later && c.State == contrast.Refused:
 		return "none counted"
 	case r.Kind == contrast.Later && c.Until > c.At:
-		return t.Since(c.At) + " to " + t.Since(c.Until)
+		return t.Plus(c.Fraction).Since(c.At) + " to " + t.Since(c.Until)
 	case c.State == contrast.NotMade:
 		return "not made" + terse.Only(c.Remark != contrast.NoRemark, ": "+t.remark(c))
 	case c.State == contrast.Uncommitted:
@@ -136,15 +136,15 @@ func (t Contraster) cell(r *contrast.Row, side int) string {
 	case c.Remark == contrast.Needed:
 		return "refused: " + t.remark(c)
 	case c.Remark != contrast.NoRemark:
-		return t.Since(c.At) + ", " + t.remark(c)
+		return t.Plus(c.Fraction).Since(c.At) + ", " + t.remark(c)
 	case c.State == contrast.Refused:
-		return t.Since(c.At) + ", refused"
+		return t.Plus(c.Fraction).Since(c.At) + ", refused"
 	case c.State == contrast.AfterVote:
-		return t.Since(c.At) + ", after adoption"
+		return t.Plus(c.Fraction).Since(c.At) + ", after adoption"
 	case c.Version > 0 && t.C.Outcomes[side].View.Version > 1 && r.Cells[1-side].State == contrast.NotMade:
-		return fmt.Sprint(t.Since(c.At), ", for v", c.Version) // a policy can have several such rows
+		return fmt.Sprint(t.Plus(c.Fraction).Since(c.At), ", for v", c.Version) // a policy can have several such rows
 	}
-	return t.Since(c.At)
+	return t.Plus(c.Fraction).Since(c.At)
 }
 
 func (t Contraster) remark(c *contrast.Cell) string {

@@ -94,9 +94,9 @@ func (t Contraster) delay(r *contrast.Row, by []*account.Failure) string {
 	hadBegun := func(f *account.Failure) bool { return f.From <= r.Delay.From }
 	explainAll := !slices.ContainsFunc(r.Delay.By, isOther) && slices.ContainsFunc(by, hadBegun)
 	if c.At > r.Delay.From && explainAll {
-		words += " from " + t.Since(r.Delay.From) + " to " + t.Since(c.At)
+		words += " from " + t.Plus(r.Delay.Fraction).Since(r.Delay.From) + " to " + t.Plus(c.Fraction).Since(c.At)
 	} else { // these faults do not account for the whole delay
-		words += ", which arrived on " + t.Since(c.At)
+		words += ", which arrived on " + t.Plus(c.Fraction).Since(c.At)
 	}
 	switch c.Remark {
 	case contrast.PastDeadline, contrast.VoteOver, contrast.After:

@@ -78,7 +78,7 @@ func (w Words) Waited(x *sim.Wait) string {
 	f, move := x.Fate, w.OwnedMove(moveOf(x))
 	switch {
 	case f.Is == sim.FateNotMade:
-		return fmt.Sprintf("%s was scheduled for %s, but never happened because it %s.", move, w.When(f.Due), w.WhyHeld("waited", f.Awaited))
+		return fmt.Sprintf("%s was scheduled for %s, but never happened because it %s.", move, w.Plus(f.DueFraction).When(f.Due), w.WhyHeld("waited", f.Awaited))
 	case f.Due < f.Made && !f.Stalled && forReplacedText(f.Awaited) != "":
 		return fmt.Sprintf("%s waited %s: it %s.", move, Span(f.Made.Sub(f.Due)), forReplacedText(f.Awaited))
 	case f.Due < f.Made && !f.Stalled:
@@ -93,7 +93,7 @@ func (w Words) Waited(x *sim.Wait) string {
 	}
 	switch delay := x.Until.Sub(f.Made); {
 	case !x.Ended:
-		return fmt.Sprintf("%s, made on %s, was never recorded: %s.", move, w.When(f.Made), why) +
+		return fmt.Sprintf("%s, made on %s, was never recorded: %s.", move, w.Plus(f.MadeFraction).When(f.Made), why) +
 			terse.Only(f.Is == sim.FateUnknown, " The last attempt got no answer.")
 	case delay > 0 && f.Code != "":
 		return fmt.Sprintf("%s was delayed by %s: %s. It was then refused.", move, Span(delay), why)
