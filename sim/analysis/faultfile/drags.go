@@ -41,21 +41,12 @@ func lengthOf(step *model.Step) *model.Millis {
 	return new(model.MillisOf(*step.For) + step.EndFraction)
 }
 
-// exactTime returns the time to which a gesture takes something. A drag has whole seconds, so a time that stays in
-// its second keeps its fraction.
-func (g Gesture) exactTime(before model.Millis) model.Millis {
-	switch {
-	case g.typedTime != nil:
-		return *g.typedTime
-	case g.At == before.Whole():
-		return before
-	}
-	return model.MillisOf(g.At)
-}
+// exactTime returns the time to which a gesture takes something. Only a typed time can have a fraction.
+func (g Gesture) exactTime() model.Millis { return model.MillisOf(g.At) + g.fraction }
 
 // typedDrag returns the drag that has the effect of a typed time.
 func typedDrag(do Action, step int, at model.Millis) Gesture {
-	return Gesture{Do: do, Step: step, At: at.Whole(), typedTime: &at}
+	return Gesture{Do: do, Step: step, At: at.Whole(), fraction: at.Fraction()}
 }
 
 var errTooShort = errors.New("a fault must end after it starts")
@@ -66,12 +57,12 @@ func (s Steps) timings(g Gesture) ([]timing, error) {
 		return nil, fmt.Errorf("unknown gesture %q", g.Do)
 	}
 	step, end := &s.Scenario.Script[g.Step], s.EndOf(g.Step)
-	from, to := g.exactTime(step.At.Least()), end.At
+	from, to := g.exactTime(), end.At
 	switch g.Do {
 	case Move:
 		to += from - step.At.Least()
 	case End:
-		from, to = step.At.Least(), g.exactTime(end.At)
+		from, to = step.At.Least(), g.exactTime()
 	}
 	keepsLength := g.Do == Move && end.Step < 0 && step.Until == nil || g.Do == Start && !step.HasEnd()
 	switch {

@@ -55,7 +55,7 @@ type Gesture struct {
 	Stage  string         `json:"stage"` // the name of the vote's stage
 	Opened terms.Duration `json:"-"`     // for Deadline: when the vote began
 
-	typedTime *model.Millis // At with its fraction of a second, if the gesture stands for a typed time
+	fraction model.Millis // of a second after At, if the gesture stands for a typed time
 }
 
 // The verbs that a gesture can give to a step. One of a list can turn into another of the same list.

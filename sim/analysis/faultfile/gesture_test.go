@@ -307,7 +307,7 @@ func TestKeepTimesReplacesOnlyTheRangesThatHaveMoved(t *testing.T) {
 	at, _ := policy.DrawStep(7, &s.Scenario.Script[2], 2)
 	_, after := policy.DrawStep(7, &s.Scenario.Script[3], 3)
 	got := must(must(s.Apply(Gesture{Do: Remove, Step: 1})).KeepTimes(7)).Text
-	if want := scripted(first + "; " + fmt.Sprintf(last, Duration(at), Duration(after))); got != want {
+	if want := scripted(first + "; " + fmt.Sprintf(last, at.YAML(), after.YAML())); got != want {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}
 }

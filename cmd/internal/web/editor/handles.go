@@ -12,12 +12,12 @@ import (
 
 // handle says what the timeline can do with a step of the script.
 type handle struct {
-	Line    int    `json:"line"`
-	Verb    string `json:"verb"`
-	IsFault bool   `json:"isFault,omitempty"`
-	AtWord  string `json:"atWord"`  // its times as the file writes them
-	ForWord string `json:"forWord"` //
-	At      int64  `json:"at"`      // its earliest time, in seconds since the start
+	Line    int     `json:"line"`
+	Verb    string  `json:"verb"`
+	IsFault bool    `json:"isFault,omitempty"`
+	AtWord  string  `json:"atWord"`  // its times as the file writes them
+	ForWord string  `json:"forWord"` //
+	At      float64 `json:"at"`      // its earliest time, in seconds since the start
 
 	IsUntil  bool              `json:"isUntil,omitempty"`  // ForWord is the time at which it ends, not a length
 	IsOneWay bool              `json:"isOneWay,omitempty"` // see [faultfile.IsOneWay]
@@ -110,7 +110,7 @@ func handleOf(steps faultfile.Steps, i int) handle {
 	h.IsOneWay = faultfile.IsOneWay(step)
 	h.Reaction = reactionOf(steps, i)
 	if step.At != nil {
-		h.At = int64(step.At.Min)
+		h.At = float64(step.At.Least()) / float64(model.Second)
 	}
 	if end.Step >= 0 {
 		h.ForWord = (end.At - step.At.Least()).YAML()

@@ -18,7 +18,7 @@ import (
 
 // makeRoom moves the horizon and widens a term's declaration, if a gesture goes beyond them. It says what it has done.
 func (q *question) makeRoom(g *faultfile.Gesture) (note string, err error) {
-	at := q.timeOf(g)
+	at := q.timeOf(g).RoundedUp()
 	if q.lesson != nil {
 		return "", nil
 	}
@@ -43,24 +43,26 @@ func (q *question) makeRoom(g *faultfile.Gesture) (note string, err error) {
 }
 
 // timeOf returns the latest time that a gesture names. One that is typed as the axis shows it gets the words of a script.
-func (q *question) timeOf(g *faultfile.Gesture) terms.Duration {
+func (q *question) timeOf(g *faultfile.Gesture) model.Millis {
 	if g.Do == faultfile.Remove || g.Do == faultfile.Turn {
 		return 0
 	}
 	if g.Typed == "" || g.Do != faultfile.Add && g.Do != faultfile.TypeAt {
-		return g.At + g.For
+		return model.MillisOf(g.At + g.For)
 	}
 	at, fraction, err := wording.WordsIn(q.s).ReadTime(g.Typed)
 	if err != nil || at < q.s.Start { // the parser reads a range, and explains a mistake
 		return 0
 	}
+	since := model.MillisOf(at.Sub(q.s.Start)) + fraction
 	whole, _ := scenarios.ReadFraction(g.Typed)
 	_, notLength := scenarios.ReadLength(whole)
 	if _, notDate := scenarios.ReadInstant(g.Typed); notLength != nil && notDate != nil {
-		g.Typed = q.s.WriteExactTime(model.MillisOf(at.Sub(q.s.Start)) + fraction)
+		g.Typed = q.s.WriteExactTime(since)
 	}
-	length, _ := scenarios.ReadDuration(g.TypedFor)
-	return at.Sub(q.s.Start) + length
+	whole, fraction = scenarios.ReadFraction(g.TypedFor)
+	length, _ := scenarios.ReadDuration(whole)
+	return since + model.MillisOf(length) + fraction
 }
 
 // declare lets a file that declares its terms have the term and the value of a gesture. It reports whether that was needed.
@@ -129,7 +131,7 @@ func (e *Engine) givePlan(ctx context.Context, q *question, g *faultfile.Gesture
 
 // recordBefore returns what a run has recorded before the step that a gesture adds or turns.
 func (q *question) recordBefore(r *sim.Report, g faultfile.Gesture) []terms.Entry {
-	at, own := q.s.Start.Add(q.timeOf(&g)), (*sim.Played)(nil)
+	at, own := q.s.Start.Add(q.timeOf(&g).Whole()), (*sim.Played)(nil)
 	if g.Do == faultfile.Turn && g.Step >= 0 && g.Step < len(q.s.Script) {
 		step := &q.s.Script[g.Step]
 		isOfStep := func(item sim.Item) bool { return item.Kind == sim.ItemMove && item.Move.Pos == step.Pos }
