@@ -29,7 +29,7 @@ func filmOf(run *Run) filmRun {
 	}
 	s := run.Scenario
 	f := filmRun{ID: s.ID, Title: cmp.Or(wording.Clean(s.Title), s.ID), About: append(report.Preface(run.forReport()), report.OwnLimits(run.forReport())...), Seed: run.Seed, On: wording.Clean(run.On),
-		Failed: wording.Clean(run.Failed), StartsAt: int64(s.Start), Dating: int(s.Dating), Zone: int(s.Charter.Zone), Political: run.NoMachines, Capitals: capitalsOf(&s.Charter), AtStart: recap.NewConference(s).Moment("", false)}
+		Failed: wording.Clean(run.Failed), StartsAt: float64(s.Start), Dating: int(s.Dating), Zone: int(s.Charter.Zone), Political: run.NoMachines, Capitals: capitalsOf(&s.Charter), AtStart: recap.NewConference(s).Moment("", false)}
 	f.Seconds = s.UsesSeconds
 	if s.Dating != model.DayNumbers && s.Charter.Zone == 0 { // the script names any other zone beside the time
 		f.About = append(f.About, "All times are in UTC.")
@@ -49,7 +49,7 @@ func filmOf(run *Run) filmRun {
 	if r == nil {
 		return f
 	}
-	f.EndsAt, f.RaftEnd, f.Still = int64(r.EndedAt), millis(max(r.RaftTime, 0)), len(run.Events) == 0
+	f.EndsAt, f.RaftEnd, f.Still = float64(r.EndedAt), millis(max(r.RaftTime, 0)), len(run.Events) == 0
 	machines := newMachines(f.Capitals, r.Record, run.Events)
 	machines.beginWithout(s.Newcomers)
 	stops := stopsOf(r.Timeline, run.Events)
@@ -65,6 +65,9 @@ func filmOf(run *Run) filmRun {
 	f.Details = detailsOf(small, leftOut)
 	for i := range events {
 		machines.take(&events[i], &f.happenings)
+	}
+	if n := len(f.Clock); n > 0 { // EndedAt has no fraction
+		f.EndsAt = max(f.EndsAt, f.Clock[n-1][1])
 	}
 	if !machines.exact && !f.Still {
 		f.addVoteless(r.Voteless)
@@ -166,7 +169,7 @@ func (f *filmRun) waitingSteps() (all []*filmStep) {
 
 // stepOf converts a step of the report into a step of the page.
 func stepOf(item *sim.Item, step *report.Caption, capitals []filmCapital) filmStep {
-	s := filmStep{ID: step.Item + 1, Item: step.Item + 1, T: millis(max(item.RaftAt, 0)), At: int64(step.At), Kind: string(item.Kind), Machine: step.Machine,
+	s := filmStep{ID: step.Item + 1, Item: step.Item + 1, T: millis(max(item.RaftAt, 0)), At: seconds(step.At, step.Fraction), Kind: string(item.Kind), Machine: step.Machine,
 		Text: step.Text, Lines: step.Lines, Yes: step.Yes, Row: step.Row, item: item, labels: step.Labels}
 	if step.Plain != step.Text {
 		s.Plain = step.Plain
@@ -207,12 +210,12 @@ func entryOf(p *politics, e *terms.Entry, applied time.Duration, capitals []film
 	if e.Move.Verb.HasNoCapital() || e.Move.Verb == terms.VerbClock { // the others have rows: see retell
 		words, who = wording.Clean(p.words.Move(e, false)), -1
 	}
-	return filmEntry{T: millis(applied), At: int64(e.Move.Time), Index: e.Index, Term: e.RaftTerm, Who: who,
+	return filmEntry{T: millis(applied), At: float64(e.Move.Time), Index: e.Index, Term: e.RaftTerm, Who: who,
 		Text: words, Refused: e.Result.Refused,
 		Terms: p.words.Tabled(e, p.history.After(len(p.history)-1).Plan(e.Move.Plan).Terms)}
 }
 
-// retell gives the parties' moves and the deadlines in a record the words of their steps.
+// retell gives the parties' moves and the deadlines in a record the words and times of their steps.
 func retell(told []filmEntry, record []terms.Entry, steps []filmStep, w wording.Words) {
 	words := map[moveID]string{}
 	for i := range steps {
@@ -221,7 +224,9 @@ func retell(told []filmEntry, record []terms.Entry, steps []filmStep, w wording.
 		}
 	}
 	deadlines := deadlineStepsOf(steps)
+	times := timesOfEntries(record, steps)
 	for i := range told {
+		told[i].At = times[i]
 		var decided []string
 		for _, n := range deadlines.of(&record[i]) {
 			decided = append(decided, cmp.Or(steps[n].Plain, steps[n].Text))

@@ -2,6 +2,7 @@ package page
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -28,8 +29,8 @@ type span struct {
 	// Kind is a [terms.Outcome] or a [terms.Status] for a plan, a [model.FaultKind] for a fault,
 	// and otherwise spanLeader, spanStalled or spanExpelled.
 	Kind  string   `json:"kind"`
-	From  int64    `json:"from"`
-	To    int64    `json:"to"`
+	From  float64  `json:"from"`
+	To    float64  `json:"to"`
 	Open  bool     `json:"open,omitempty"` // it still lasts at To, which is the end of the run
 	Lanes []int    `json:"lanes,omitempty"`
 	Plan  string   `json:"plan,omitempty"`
@@ -38,7 +39,7 @@ type span struct {
 	Step    *scriptStep `json:"step,omitempty"`    // that began it
 	EndStep *scriptStep `json:"endStep,omitempty"` // the heal, restart or release that ended a fault
 	Told    []int       `json:"told,omitempty"`    // the IDs of the filmSteps that begin and end a fault
-	SeenBy  int64       `json:"seenBy,omitempty"`  // when a live page had observed the effect of a fault
+	SeenBy  float64     `json:"seenBy,omitempty"`  // when a live page had observed the effect of a fault
 
 	Arrows     [][2]int `json:"arrows,omitempty"`     // sender and receiver of each link that has the fault in one direction only
 	AtDeadline bool     `json:"atDeadline,omitempty"` // it is the outcome of a vote whose time was over
@@ -50,7 +51,7 @@ type span struct {
 	ToOrder   int `json:"toOrder,omitempty"`
 }
 
-func (s *span) endAt(at int64, order int) { s.To, s.ToOrder, s.Open = at, order, false }
+func (s *span) endAt(at float64, order int) { s.To, s.ToOrder, s.Open = at, order, false }
 
 const (
 	spanLeader  = "leader"
@@ -62,16 +63,16 @@ const (
 
 // mark is something that happened at one time.
 type mark struct {
-	Kind string `json:"kind"`
-	Verb string `json:"verb,omitempty"` // of the move, or the kind of the fault
-	At   int64  `json:"at"`
-	Lane int    `json:"lane"` // -1 for the bar of the plan
-	Plan string `json:"plan,omitempty"`
+	Kind string  `json:"kind"`
+	Verb string  `json:"verb,omitempty"` // of the move, or the kind of the fault
+	At   float64 `json:"at"`
+	Lane int     `json:"lane"` // -1 for the bar of the plan
+	Plan string  `json:"plan,omitempty"`
 
 	Order int `json:"order"` // among the events of the same time: see [orderOfStep]
 
-	To   int64 `json:"to,omitempty"`   // until when the move waited
-	Open bool  `json:"open,omitempty"` // it still waits at To, which is the end of the run
+	To   float64 `json:"to,omitempty"`   // until when the move waited
+	Open bool    `json:"open,omitempty"` // it still waits at To, which is the end of the run
 
 	Wait int `json:"wait,omitempty"` // a number that the two marks of a delayed move share
 
@@ -106,12 +107,12 @@ const (
 )
 
 type deadline struct {
-	Plan string `json:"plan"`
-	At   int64  `json:"at"`
+	Plan string  `json:"plan"`
+	At   float64 `json:"at"`
 
-	Stage      string `json:"stage"`
-	Opened     int64  `json:"opened"`
-	Superseded bool   `json:"superseded,omitempty"` // another vote on the plan began before it
+	Stage      string  `json:"stage"`
+	Opened     float64 `json:"opened"`
+	Superseded bool    `json:"superseded,omitempty"` // another vote on the plan began before it
 }
 
 // scriptStep is a step of the scenario's script.
@@ -125,11 +126,12 @@ type plotter struct {
 	course
 	run    *filmRun
 	live   bool
-	times  []int64 // on a live page: of each move of the record
+	times  []float64 // on a live page: of each move of the record
 	script map[model.Position]*scriptStep
 
 	violations  map[string]int // so far, by plan
 	entryOrders []int          // see ordersOfEntries
+	entryTimes  []float64      // see timesOfEntries
 }
 
 // newPlotter begins the course of a film. A running conference has no script.
@@ -176,12 +178,13 @@ func (p *plotter) addPlans(record []terms.Entry, state *terms.State, w wording.W
 			made[moveID{m.Capital, m.Number}] = p.script[m.Pos]
 		}
 	}
-	p.entryOrders = ordersOfEntries(record, p.run.Steps)
+	p.entryOrders, p.entryTimes = ordersOfEntries(record, p.run.Steps), timesOfEntries(record, p.run.Steps)
 	bars := map[string]*bar{}
 	var order []*bar
 	for i := range record {
 		move := &record[i].Move
-		for _, e := range record[i].Result.Events {
+		atDeadlines, _ := record[i].SplitEvents()
+		for n, e := range record[i].Result.Events {
 			if e.Plan == "" {
 				continue
 			}
@@ -194,8 +197,12 @@ func (p *plotter) addPlans(record []terms.Entry, state *terms.State, w wording.W
 			if e.Time == move.Time { // an earlier event is that of a deadline
 				step = made[moveID{move.Capital, move.Number}]
 			}
-			bars[e.Plan].take(&e, step, p.entryOrders[i], w)
-			p.noteEvent(&e, p.entryOrders[i], state, w)
+			at := float64(e.Time)
+			if n >= len(atDeadlines) {
+				at = p.exactly(at, i)
+			}
+			bars[e.Plan].take(&e, at, step, p.entryOrders[i], w)
+			p.noteEvent(&e, at, p.entryOrders[i], state, w)
 		}
 	}
 	for _, b := range order {
@@ -203,20 +210,28 @@ func (p *plotter) addPlans(record []terms.Entry, state *terms.State, w wording.W
 	}
 }
 
+// exactly gives a time of the record the fraction of the entry with an index, if it is the second of that entry.
+func (p *plotter) exactly(at float64, entry int) float64 {
+	if math.Floor(p.entryTimes[entry]) == at {
+		return p.entryTimes[entry]
+	}
+	return at
+}
+
 // noteEvent adds the deadline, the violation or the extension that an event tells of.
-func (p *plotter) noteEvent(e *terms.Event, order int, state *terms.State, w wording.Words) {
+func (p *plotter) noteEvent(e *terms.Event, at float64, order int, state *terms.State, w wording.Words) {
 	switch e.Kind {
 	case terms.EventStageOpened, terms.EventVoteExtended:
 		for i := range p.Deadlines {
-			if d := &p.Deadlines[i]; d.Plan == e.Plan && (d.At > int64(e.Time) || d.At == int64(e.Time) && e.Kind == terms.EventVoteExtended) {
+			if d := &p.Deadlines[i]; d.Plan == e.Plan && (d.At > float64(e.Time) || d.At == float64(e.Time) && e.Kind == terms.EventVoteExtended) {
 				d.Superseded = true
 			}
 		}
 		if e.Until != 0 {
-			p.Deadlines = append(p.Deadlines, deadline{Plan: e.Plan, At: int64(e.Until), Stage: e.Stage, Opened: int64(e.Time)})
+			p.Deadlines = append(p.Deadlines, deadline{Plan: e.Plan, At: float64(e.Until), Stage: e.Stage, Opened: float64(e.Time)})
 		}
 	case terms.EventViolation, terms.EventExtended:
-		next := mark{Kind: markViolation, At: int64(e.Time), Order: order, Lane: -1, Plan: e.Plan}
+		next := mark{Kind: markViolation, At: at, Order: order, Lane: -1, Plan: e.Plan}
 		if e.Kind == terms.EventExtended {
 			next.Kind = markExtension
 		}
@@ -231,7 +246,7 @@ func (p *plotter) noteEvent(e *terms.Event, order int, state *terms.State, w wor
 // bar collects the spans of one plan.
 type bar struct {
 	plan   string
-	end    int64 // of the run
+	end    float64 // of the run
 	spans  []span
 	closes terms.Instant // the deadline of its latest vote
 
@@ -239,13 +254,14 @@ type bar struct {
 	isAmended bool // no stage has opened since the last amendment
 }
 
-// take takes an event of the plan, with the step that caused it and the order of its entry.
-func (b *bar) take(e *terms.Event, step *scriptStep, order int, w wording.Words) {
-	next := span{From: int64(e.Time), To: max(b.end, int64(e.Time)), Open: true, Plan: b.plan, Step: step, Version: e.Version}
+// take takes an event of the plan, with its exact time, the step that caused it and the order of its entry.
+func (b *bar) take(e *terms.Event, at float64, step *scriptStep, order int, w wording.Words) {
+	next := span{From: at, To: max(b.end, at), Open: true, Plan: b.plan, Step: step, Version: e.Version}
 	next.FromOrder = order
 	var last *span
 	if len(b.spans) > 0 {
 		last = &b.spans[len(b.spans)-1]
+		next.From = max(at, last.From) // within a second, a move can overtake another
 	}
 	isOpen := last != nil && last.Kind == string(terms.Open)
 	switch e.Kind {
@@ -320,7 +336,10 @@ func (p *plotter) addMarks(w wording.Words) {
 			if step.labels == nil { // only the answer is missing
 				continue
 			}
-			next.Kind, next.At, next.To, next.Open = markWaiting, int64(cmp.Or(m.First, item.At)), p.run.EndsAt, true
+			next.Kind, next.To, next.Open = markWaiting, p.run.EndsAt, true
+			if m.First != 0 && m.First != item.At {
+				next.At = float64(m.First)
+			}
 			if m.GivenUp && m.Index == 0 {
 				next.GivenUp, next.To, next.Open = true, 0, false
 				next.Version = m.Version
@@ -333,7 +352,7 @@ func (p *plotter) addMarks(w wording.Words) {
 			if waits := waiting[key]; len(waits) > 0 {
 				wait := &p.Marks[waits[0]]
 				waiting[key] = waits[1:]
-				next.At = int64(max(item.At, item.CommittedAt))
+				next.At = max(seconds(item.At, item.Fraction), seconds(item.CommittedAt, item.CommittedFraction))
 				if next.At == wait.At { // on this axis, it has not waited
 					*wait = next
 					continue

@@ -122,17 +122,17 @@ func factsOfJSON(t *testing.T, run *Run) (all []string) {
 	state := ""
 	for _, item := range printed.Timeline {
 		if item.Fault != nil && !item.Fault.Kind.Repairs() {
-			all = append(all, fmt.Sprint(item.Fault.Kind, " at ", int64(item.At)))
+			all = append(all, fmt.Sprint(item.Fault.Kind, " at ", float64(item.At)))
 		}
 		for _, e := range item.Events {
 			if e.Kind != terms.EventStageOpened && e.Kind != terms.EventDecided {
 				continue
 			}
 			if state != "" {
-				all = append(all, fmt.Sprint(state, " to ", int64(e.At)))
+				all = append(all, fmt.Sprint(state, " to ", float64(e.At)))
 			}
-			if state = fmt.Sprint("open from ", int64(e.At)); e.Kind == terms.EventDecided {
-				state = fmt.Sprint(e.Detail, " from ", int64(e.At))
+			if state = fmt.Sprint("open from ", float64(e.At)); e.Kind == terms.EventDecided {
+				state = fmt.Sprint(e.Detail, " from ", float64(e.At))
 			}
 		}
 	}
@@ -146,7 +146,7 @@ func factsOfTrace(run *Run) (all []string) {
 		if from, held := since[fact]; holds && !held {
 			since[fact] = now
 		} else if held && !holds {
-			all = append(all, fmt.Sprint(fact, " from ", int64(from), " to ", int64(now)))
+			all = append(all, fmt.Sprint(fact, " from ", float64(from), " to ", float64(now)))
 			delete(since, fact)
 		}
 	}
@@ -165,7 +165,7 @@ func factsOfTrace(run *Run) (all []string) {
 		}
 	}
 	for fact, from := range since {
-		all = append(all, fmt.Sprint(fact, " from ", int64(from), " to 0"))
+		all = append(all, fmt.Sprint(fact, " from ", float64(from), " to 0"))
 	}
 	return all
 }
@@ -176,7 +176,7 @@ func factsOfScript(run *Run) (all []string) {
 	for i, step := range s.Script {
 		at, last := s.Start.Add(step.At.Min), step
 		if step.Move != nil {
-			all = append(all, fmt.Sprint(step.Move.Verb, " of ", step.By[0], " in step ", i, " at ", int64(at)))
+			all = append(all, fmt.Sprint(step.Move.Verb, " of ", step.By[0], " in step ", i, " at ", float64(at)))
 		}
 		if step.Fault == nil || step.Fault.Kind.Repairs() {
 			continue
@@ -188,7 +188,7 @@ func factsOfScript(run *Run) (all []string) {
 			last = s.Script[i+1]
 			end = s.Start.Add(last.At.Min)
 		}
-		all = append(all, fmt.Sprint(step.Fault.Kind, " of line ", step.Pos.Line, " from ", int64(at), " to ", int64(end), " by line ", last.Pos.Line))
+		all = append(all, fmt.Sprint(step.Fault.Kind, " of line ", step.Pos.Line, " from ", float64(at), " to ", float64(end), " by line ", last.Pos.Line))
 	}
 	return all
 }

@@ -2,6 +2,7 @@ package page
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/copies"
+	"github.com/parley-sim/parley/sim/observe/raftlogs"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -44,7 +46,7 @@ const shortestBand = 3
 
 // holding says what each node has of the record from a time on.
 type holding struct {
-	at    int64
+	at    float64
 	nodes []progress
 }
 
@@ -123,8 +125,9 @@ func (p *plotter) seesDisks() bool { return p.run.On != string(sim.Cluster) }
 
 // holdingsOf follows the nodes of a run.
 func (p *plotter) holdingsOf(charter *terms.Charter, record []terms.Entry, events []sim.Event) (all []holding) {
-	for m := range copies.Moments(charter, record, events) {
-		now := holding{int64(m.At), make([]progress, len(charter.Capitals))}
+	m, at := raftlogs.Start(charter, record), p.run.StartsAt
+	note := func() {
+		now := holding{at, make([]progress, len(charter.Capitals))}
 		for c := range charter.Capitals {
 			id := charter.Capitals[c].ID
 			now.nodes[c] = progress{m.Nodes[id].Moves(), m.Stored(id), m.Nodes[id].IsReplaying()}
@@ -134,6 +137,14 @@ func (p *plotter) holdingsOf(charter *terms.Charter, record []terms.Entry, event
 		}
 		all = append(all, now)
 	}
+	for i := range events {
+		if e := &events[i]; e.Kind == sim.EventTime && seconds(e.Time, e.Fraction) > at {
+			note()
+			at = seconds(e.Time, e.Fraction)
+		}
+		events[i].AddTo(m)
+	}
+	note()
 	return all
 }
 
@@ -143,9 +154,9 @@ func (l *Live) holdings() (all []holding) {
 	faults, before := l.faultsAmongSkips(), &Note{}
 	for i := range l.parts {
 		part := &l.parts[i]
-		for ; len(faults) > 0 && int64(faults[0].At) < part.EndsAt; before, faults = &faults[0], faults[1:] {
+		for ; len(faults) > 0 && float64(faults[0].At) < part.EndsAt; before, faults = &faults[0], faults[1:] {
 			l.holdAtFault(nodes, before, &faults[0])
-			all = append(all, holding{int64(faults[0].At), slices.Clone(nodes)})
+			all = append(all, holding{float64(faults[0].At), slices.Clone(nodes)})
 		}
 		if len(part.Applied)+len(part.Roles) == 0 {
 			continue
@@ -183,19 +194,19 @@ func (p *plotter) addBands(holdings []holding, history copies.History) {
 
 // behindSince returns from when a band shows a delay. A skip jumps over days between two polls of a live page,
 // so a healthy node is late only from the newest move that it could have had.
-func (p *plotter) behindSince(b *band) int64 {
+func (p *plotter) behindSince(b *band) float64 {
 	isOut := func(r filmReach) bool {
 		return b.From <= p.timeAt(r.T) && p.timeAt(r.T) <= b.To && !slices.Contains(r.Record, b.Lane)
 	}
-	if !p.live || !p.canRecord(b.Lane, float64(b.From-p.run.StartsAt)*1000) || slices.ContainsFunc(p.run.Reach, isOut) {
+	if !p.live || !p.canRecord(b.Lane, (b.From-p.run.StartsAt)*1000) || slices.ContainsFunc(p.run.Reach, isOut) {
 		return b.From
 	}
 	return max(b.From, p.lastMoveBy(b.To))
 }
 
 // lastMoveBy returns the time of the newest move of a live page's record at a time, or 0.
-func (p *plotter) lastMoveBy(at int64) int64 {
-	if n, _ := slices.BinarySearch(p.times, at+1); n > 0 {
+func (p *plotter) lastMoveBy(at float64) float64 {
+	if n, _ := slices.BinarySearch(p.times, math.Floor(at)+1); n > 0 {
 		return p.times[n-1]
 	}
 	return 0

@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -42,6 +43,22 @@ func ordersOfEntries(record []terms.Entry, steps []filmStep) []int {
 		orders[i] = order
 	}
 	return orders
+}
+
+// timesOfEntries returns the time of each move of a record, with the fraction of a second that only its step has.
+func timesOfEntries(record []terms.Entry, steps []filmStep) []float64 {
+	fractions := map[moveID]model.Millis{}
+	for i := range steps {
+		if it := steps[i].item; it.Kind == sim.ItemMove && it.Move != nil && it.Move.Index > 0 {
+			fractions[moveID{it.Move.Capital, it.Move.Number}] = it.Fraction
+		}
+	}
+	times := make([]float64, len(record))
+	for i := range record {
+		m := &record[i].Move
+		times[i] = seconds(m.Time, fractions[moveID{m.Capital, m.Number}])
+	}
+	return times
 }
 
 // eventID ties an event of the record to its copy in the timeline.

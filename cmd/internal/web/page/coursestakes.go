@@ -67,11 +67,11 @@ func (p *plotter) placed(all pieces) pieces {
 	all = slices.Clone(all)
 	for i := range all {
 		one := &all[i]
-		one.FromOrder = p.entryOrders[one.begunBy-1]
+		one.From, one.FromOrder = p.exactly(one.From, one.begunBy-1), p.entryOrders[one.begunBy-1]
 		if one.Open {
 			one.To = max(p.run.EndsAt, one.From)
 		} else {
-			one.ToOrder = p.entryOrders[one.endedBy-1]
+			one.To, one.ToOrder = max(p.exactly(one.To, one.endedBy-1), one.From), p.entryOrders[one.endedBy-1]
 		}
 	}
 	return all

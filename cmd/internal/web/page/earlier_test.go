@@ -17,7 +17,7 @@ func TestEarlierMomentsTellNothingLater(t *testing.T) {
 	runs := max(8, depth.Cases(20))
 	for seed := range uint64(runs) {
 		f := filmOf(play(t, "talks.yaml", []byte(eventfulTalks(seed))))
-		read := func(p *filmPlan, at int64) {
+		read := func(p *filmPlan, at float64) {
 			said := []string{p.Headline, p.Reason}
 			for _, party := range p.Parties {
 				said = append(said, party.Word, party.Detail, party.Fault)

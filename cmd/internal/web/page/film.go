@@ -5,6 +5,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/web/recap"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/report"
@@ -14,9 +15,9 @@ import (
 // film is the data that the page's JavaScript draws. A capital is written as its index in
 // filmRun.Capitals, or as its id.
 //
-// A run has two clocks. Scenario time is the time of the negotiation, in seconds since 1970. Raft
-// time is the time on the clocks of the machines, in milliseconds since the run began. Each list of
-// items with a Raft time is in order of this time.
+// Scenario time is in seconds since 1970, and can have milliseconds: see [seconds]. Raft time leaves out
+// what the run skips, and is in milliseconds since the run began. Each list of items with a Raft time is
+// in order of this time.
 type film struct {
 	At         string      `json:"at,omitempty"`         // the moment that the page shows first, such as "at=7": see Write
 	Live       string      `json:"live,omitempty"`       // for a running conference, the address of its stream: see Live.events
@@ -35,7 +36,7 @@ type filmRun struct {
 	Caveat    string        `json:"caveat,omitempty"`  // says that its author has assumed or invented some of it
 	Seed      int64         `json:"seed"`
 	On        string        `json:"on"`    // where the machines ran: see sim.Backend; "" if Political is true
-	StartsAt  int64         `json:"start"` // scenario time of the start, in seconds since 1970
+	StartsAt  float64       `json:"start"` // scenario time of the start, in seconds since 1970
 	Capitals  []filmCapital `json:"capitals"`
 	AtStart   recap.Moment  `json:"before"`              // the conference before its first move
 	Ending    *filmEnding   `json:"ending,omitempty"`    // nil if the conference is running, or if the run was not finished
@@ -66,9 +67,10 @@ type filmRun struct {
 // Each item of Held has the Raft time, the capital, its own commit index, the last index that its
 // snapshot stands for, and 1 if it takes no part in elections yet.
 type happenings struct {
-	EndsAt   int64        `json:"end"`                 // scenario time at which these happenings end, in seconds since 1970
+	EndsAt   float64      `json:"end"`                 // scenario time at which these happenings end, in seconds since 1970
 	RaftEnd  float64      `json:"raft_end"`            // Raft time at which these happenings end, in ms since the run began
 	Clock    [][2]float64 `json:"clock,omitempty"`     // Raft time in ms, and the scenario time from then on, in seconds since 1970
+	Gaps     [][2]float64 `json:"gaps,omitempty"`      // Raft time at which the nodes run on after a time of Clock, and the Raft time from which that time counts: see sim.EventGap
 	Roles    [][4]float64 `json:"roles,omitempty"`     // new roles and Raft terms of machines: Raft time in ms, index of the capital, role (see roleCode), Raft term
 	Lines    []filmLine   `json:"lines,omitempty"`     // changes of the faults that the lines between machines have
 	Reach    []filmReach  `json:"reach,omitempty"`     // changes of who could lead, and of who can record moves
@@ -94,6 +96,15 @@ type happenings struct {
 // millis returns a duration in milliseconds, with at most three decimals.
 func millis(d time.Duration) float64 {
 	return float64(d.Round(time.Microsecond)/time.Microsecond) / 1000
+}
+
+// seconds returns a scenario time as the page has it. Equal times give equal numbers.
+func seconds(at terms.Instant, fraction model.Millis) float64 {
+	return float64(sinceEpoch(at, fraction)) / 1000
+}
+
+func sinceEpoch(at terms.Instant, fraction model.Millis) model.Millis {
+	return model.Millis(at)*model.Second + fraction
 }
 
 // filmCapital is a capital, as the page's JavaScript needs it.
@@ -130,7 +141,7 @@ type filmStep struct {
 	ID      int            `json:"id"`                // its number among the steps, from 1
 	Item    int            `json:"item"`              // the number of its item in the timeline, from 1; on a live page, the number of the step
 	T       float64        `json:"t"`                 // Raft time, in ms since the run began
-	At      int64          `json:"at"`                // scenario time, in seconds since 1970
+	At      float64        `json:"at"`                // scenario time, in seconds since 1970
 	Kind    string         `json:"kind"`              // see sim.ItemKind
 	Machine bool           `json:"machine,omitempty"` // the step is about machines, not about politics
 	Text    string         `json:"text"`              // what happened, in a sentence
@@ -157,7 +168,7 @@ type filmStep struct {
 // filmEntry is a move of the record.
 type filmEntry struct {
 	T       float64 `json:"t"`     // Raft time at which a machine first applied the move, in ms; on a live page, the time of the move
-	At      int64   `json:"at"`    // scenario time of the move, in seconds since 1970
+	At      float64 `json:"at"`    // scenario time of the move, in seconds since 1970
 	Index   uint64  `json:"index"` // the index in Raft's log
 	Term    uint64  `json:"term"`  // the Raft term of the move; 0 if the page must not say anything about machines
 	Who     int     `json:"who"`   // the capital that made the move, as an index in filmRun.Capitals; -1 if the move has no capital

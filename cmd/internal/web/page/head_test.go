@@ -69,23 +69,6 @@ script: [{propose: freeze, by: north}, {propose: cede, by: south}]`))))
 	}
 }
 
-func TestTheHeadRemarksOnSeconds(t *testing.T) {
-	const file = `scenario: s
-capitals: [north, south]
-procedures: {talks: {stages: [{members: [north, south], rule: unanimous}]}}
-plans: {truce: {title: Truce}}
-script: [{at: %s, propose: truce, by: north}]
-`
-	for source, want := range map[string]bool{fmt.Sprintf(file, "90s"): true, fmt.Sprintf(file, "1h") + "format: 2": false} {
-		run := play(t, "s.yaml", []byte(source))
-		run.Text = []byte(source)
-		page := renderPage(t, "", run)
-		if got := strings.Contains(string(page), "none of the seconds shown"); got != want {
-			t.Errorf("the page has the remark: %t, for\n%s", got, source)
-		}
-	}
-}
-
 func TestHalfAVetoIsNotToldAsMet(t *testing.T) {
 	const steps = `  - {at: day 2, veto: truce, citing: [%s], by: south}
   - {at: day 3, amend: truce, set: {buffer: 10 km}, by: host}

@@ -115,10 +115,10 @@ func inversionsIn(run *Run) string {
 	type event struct {
 		Key       string
 		End, Step int // End is 1 for the end of a bar
-		At        int64
+		At        float64
 	}
 	f := filmOf(run)
-	key := func(at int64, text string) string { return fmt.Sprintf("%dh %s", (at-f.StartsAt)/3600, text) }
+	key := func(at float64, text string) string { return fmt.Sprintf("%dh %s", int(at-f.StartsAt)/3600, text) }
 	var all []event
 	for i, step := range f.Steps {
 		for _, m := range f.Course.Marks {

@@ -212,7 +212,7 @@ func (l *Live) showSkipped(seconds int64, at time.Time) {
 	if seconds <= l.skipped {
 		return
 	}
-	l.skipped, l.skips = seconds, append(l.skips, skip{at.Unix(), seconds})
+	l.skipped, l.skips = seconds, append(l.skips, skip{float64(at.Unix()), float64(seconds)})
 	t := l.raftTime(at)
 	item := &sim.Item{Kind: sim.ItemFault, At: l.charter.Start.Add(terms.Duration(t / time.Second)), RaftAt: t, Text: report.Skipped(seconds)}
 	l.add(t, item, &happenings{})
@@ -349,7 +349,7 @@ func (l *Live) add(t time.Duration, item *sim.Item, part *happenings) {
 		}
 	}
 	l.raftEnd = t
-	part.RaftEnd, part.EndsAt = millis(t), int64(l.charter.Start.Add(terms.Duration(t/time.Second)))
+	part.RaftEnd, part.EndsAt = millis(t), float64(l.charter.Start.Add(terms.Duration(t/time.Second)))
 	l.parts = append(l.parts, *part)
 	close(l.changed) // wakes the streams
 	l.changed = make(chan struct{})
@@ -374,7 +374,7 @@ func (l *Live) page(w http.ResponseWriter, r *http.Request) {
 	controls := panelStart(r.Context())
 	l.mu.Lock()
 	run := filmRun{ID: l.charter.Conference, Title: l.charter.Conference, On: "cluster", Dating: int(l.words().Dating()), Zone: int(l.charter.Zone), About: []string{},
-		StartsAt: int64(l.charter.Start), Capitals: l.capitals, AtStart: recap.NewConference(&model.Scenario{Charter: *l.charter}).Moment("", false), happenings: happenings{EndsAt: int64(l.charter.Start)}}
+		StartsAt: float64(l.charter.Start), Capitals: l.capitals, AtStart: recap.NewConference(&model.Scenario{Charter: *l.charter}).Moment("", false), happenings: happenings{EndsAt: float64(l.charter.Start)}}
 	run.Seconds = l.typed.Seconds
 	run.Needs, run.LaterNeeds = l.needs()
 	if controls != nil {

@@ -144,7 +144,7 @@ func (l *Live) isNoted(capital string, isOut bool) bool {
 // notedSpans draws the typed faults like those of a script. Its Raft time is the number of the note's step.
 // It keeps the positions of the page's steps, since these give the order.
 func (l *Live) notedSpans(page *filmRun) []span {
-	run := &filmRun{StartsAt: int64(l.charter.Start), Capitals: l.capitals}
+	run := &filmRun{StartsAt: float64(l.charter.Start), Capitals: l.capitals}
 	run.EndsAt = page.EndsAt
 	var ids []string
 	for _, c := range l.capitals {
@@ -164,7 +164,7 @@ func (l *Live) notedSpans(page *filmRun) []span {
 		run.Reach = append(run.Reach, filmReach{T: t, Record: able})
 		notStalled = append(notStalled, filmReach{T: t, Record: append(slices.Clone(able), l.placesOf(n.Down)...)})
 		pos := model.Position{Line: i + 1} // tells the repairs of one second apart
-		run.Steps[i].At, run.Steps[i].item = int64(n.At), &sim.Item{Kind: sim.ItemFault, At: n.At, Fault: n.Fault, Pos: pos}
+		run.Steps[i].At, run.Steps[i].item = float64(n.At), &sim.Item{Kind: sim.ItemFault, At: n.At, Fault: n.Fault, Pos: pos}
 	}
 	p := newPlotter(run, nil)
 	p.addFaults(&model.Scenario{Charter: *l.charter})
@@ -179,13 +179,13 @@ func (l *Live) notedSpans(page *filmRun) []span {
 }
 
 // watchedSince returns when the page first heard of a node.
-func (l *Live) watchedSince() int64 {
+func (l *Live) watchedSince() float64 {
 	for i := range l.parts {
 		if l.parts[i].Roles != nil {
 			return l.parts[i].EndsAt
 		}
 	}
-	return math.MaxInt64
+	return math.Inf(1)
 }
 
 // withNoted replaces what the page has seen of the typed faults, and of the elections after them, by what is noted.
@@ -204,7 +204,9 @@ func (l *Live) withNoted(observed []span, page *filmRun) []span {
 		return append(observed, slices.DeleteFunc(noted, func(s span) bool { return s.Open || s.To >= l.watchedSince() })...)
 	}
 	isExplained := func(seen span) bool {
-		duringCommand := func(n Note) bool { return n.Fault != nil && int64(n.At) <= seen.From && seen.From <= int64(n.Ended) }
+		duringCommand := func(n Note) bool {
+			return n.Fault != nil && float64(n.At) <= seen.From && seen.From <= float64(n.Ended)
+		}
 		duringFault := func(s span) bool { return s.explains(seen) || l.isSeenEarly(seen, s) }
 		return l.isSettling(seen) || slices.ContainsFunc(l.notes, duringCommand) || slices.ContainsFunc(noted, duringFault)
 	}

@@ -52,7 +52,7 @@ func TestTheLivePageDatesAFaultByItsNote(t *testing.T) {
 		l.SetNetwork(alone{"south"}, r.EndedAt.Time())
 		c := l.course()
 		faults := slices.DeleteFunc(c.Spans, func(s span) bool { return s.Plan != "" })
-		if len(faults) != 1 || faults[0].From != int64(at) || faults[0].Told != nil || !c.Marks[1].GivenUp {
+		if len(faults) != 1 || faults[0].From != float64(at) || faults[0].Told != nil || !c.Marks[1].GivenUp {
 			t.Errorf("want one fault from %d that refers to no step, and a lost veto: %+v, %+v", at, faults, c.Marks)
 		}
 		if told, _, _ := l.news(l.generation, 0); strings.Contains(told, "due to a fault") || strings.Contains(told, "from counting") || strings.Contains(told, "is running but cannot") {
@@ -84,7 +84,7 @@ func TestAFaultWithoutADateHasTheClockOfTheCopies(t *testing.T) {
 	l.SetStatus("south", Machine{Answers: true, Role: "Follower", Leader: "isle"}, start.Time())
 	l.SetNetwork(alone{"south"}, (start + 5).Time())
 	l.SetNetwork(alone{}, (start + 20).Time())
-	if all := l.course().Spans; len(all) != 1 || all[0].From != int64(start+5) || all[0].To != int64(start+20) {
+	if all := l.course().Spans; len(all) != 1 || all[0].From != float64(start+5) || all[0].To != float64(start+20) {
 		t.Errorf("want one fault from 5 s to 20 s: %+v", all)
 	}
 }
@@ -102,7 +102,7 @@ func TestATypedFaultKnowsWhenItWasObserved(t *testing.T) {
 	l.ReadNotes()
 	l.SetStatus("south", Machine{}, (start + 7).Time())
 	faults := slices.DeleteFunc(l.course().Spans, func(s span) bool { return s.Kind != string(crash.Kind) })
-	if len(faults) != 1 || faults[0].From != int64(start+5) || faults[0].SeenBy != int64(start+8) {
+	if len(faults) != 1 || faults[0].From != float64(start+5) || faults[0].SeenBy != float64(start+8) {
 		t.Errorf("want one crash from 5 s that was observed before 8 s: %+v", faults)
 	}
 }
@@ -154,7 +154,7 @@ func TestANodeIsNotStalledBeforeItsAdmissionOrItsStart(t *testing.T) {
 		return []Note{{After: 1, At: start, Ended: start + 61, Fault: heal,
 			NoQuorum: []string{"south"}, Down: []string{"lake"}}}
 	}})
-	if all := l.course().Spans; len(all) != 1 || all[0].From != int64(start+60) {
+	if all := l.course().Spans; len(all) != 1 || all[0].From != float64(start+60) {
 		t.Errorf("want one stall from 60 s: %+v", all)
 	}
 }

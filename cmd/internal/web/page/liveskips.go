@@ -16,11 +16,11 @@ const (
 )
 
 // skip says that the clocks were some seconds ahead by the time at, which they showed then.
-type skip struct{ at, seconds int64 }
+type skip struct{ at, seconds float64 }
 
 // realTime returns a time of the page without the skips before it. A skipped time counts as the poll that saw the skip.
-func (l *Live) realTime(at int64) int64 {
-	var ahead int64
+func (l *Live) realTime(at float64) float64 {
+	var ahead float64
 	for _, s := range l.skips {
 		if at <= s.at {
 			return min(at-ahead, s.at-s.seconds)
@@ -30,13 +30,13 @@ func (l *Live) realTime(at int64) int64 {
 	return at - ahead
 }
 
-func (l *Live) realSeconds(from, to int64) int64 { return l.realTime(to) - l.realTime(from) }
+func (l *Live) realSeconds(from, to float64) float64 { return l.realTime(to) - l.realTime(from) }
 
 // isSettling reports whether an observation is only the short unrest around a noted fault or repair.
 func (l *Live) isSettling(seen span) bool {
 	isNear := func(n Note) bool {
-		beginsEarlier := l.realSeconds(seen.From, int64(n.At)) > pollTime
-		endsLater := l.realSeconds(int64(n.Ended), seen.To) > settleTime
+		beginsEarlier := l.realSeconds(seen.From, float64(n.At)) > pollTime
+		endsLater := l.realSeconds(float64(n.Ended), seen.To) > settleTime
 		return n.Fault != nil && !beginsEarlier && !endsLater
 	}
 	return l.skipped > 0 && !seen.Open && slices.ContainsFunc(l.notes, isNear)
@@ -72,7 +72,7 @@ func (l *Live) holdAtFault(nodes []progress, before, n *Note) {
 func (l *Live) withoutStaleParts(p *plotter) (bands []band) {
 	for _, b := range p.Bands {
 		faults := slices.DeleteFunc(slices.Clone(p.Spans), func(s span) bool { return !s.canDelay(&b) })
-		isLate := func(from, to int64) bool {
+		isLate := func(from, to float64) bool {
 			return l.realSeconds(from, to) >= shortestBand && to-max(from, p.lastMoveBy(to)) >= shortestBand
 		}
 		if len(faults) == 0 {

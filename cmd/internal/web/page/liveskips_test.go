@@ -72,7 +72,7 @@ func TestThePageOfAScriptDoesNotDependOnItsPolls(t *testing.T) {
 		poll()
 		c := l.course()
 		faults := slices.DeleteFunc(c.Spans, func(s span) bool { return s.Plan != "" })
-		if len(faults) != 1 || faults[0].From != int64(notes[0].At) || faults[0].To != int64(notes[1].At) {
+		if len(faults) != 1 || faults[0].From != float64(notes[0].At) || faults[0].To != float64(notes[1].At) {
 			t.Fatalf("seed %d: want only the noted %s: %+v", seed, kind, faults)
 		}
 		if len(c.Bands) > 0 {
@@ -98,7 +98,7 @@ func TestAfterASkipANodeIsBehindOnlyUntilItsRepair(t *testing.T) {
 	l.ReadNotes()
 	l.SetSkipped(int64(2*terms.Day)-1, end.Time())
 	l.SetStatus("south", Machine{Answers: true, Role: "Follower", Leader: "isle", Applied: 2}, end.Time())
-	if bands := l.course().Bands; len(bands) != 1 || bands[0].From != int64(start) || bands[0].To != int64(healed) {
+	if bands := l.course().Bands; len(bands) != 1 || bands[0].From != float64(start) || bands[0].To != float64(healed) {
 		t.Errorf("want one band from the proposal to the repair: %+v", bands)
 	}
 }

@@ -293,7 +293,7 @@ script:
 		t.Errorf("the entries at index 4 are %q, want %q", got, want)
 	}
 	for _, c := range []struct{ box, want string }{
-		{"0 4 2", "Entry 4, Raft term 2. A barrier: "},
+		{"0 4 2", "Entry 4, Raft term 2. A's statement. This move is never recorded."},
 		{"1 4 3", "Entry 4, Raft term 3. The new leader's empty entry."},
 	} {
 		browser.Eval[int](p, `(document.querySelector('[data-key="`+c.box+`"]').click(), 0)`)

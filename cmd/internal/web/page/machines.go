@@ -69,7 +69,9 @@ func (m *machines) take(e *sim.Event, out *happenings) {
 	t := millis(e.At)
 	switch e.Kind {
 	case sim.EventTime:
-		out.Clock = append(out.Clock, [2]float64{t, float64(e.Time)})
+		out.Clock = append(out.Clock, [2]float64{t, seconds(e.Time, e.Fraction)})
+	case sim.EventGap:
+		out.Gaps = append(out.Gaps, [2]float64{t, millis(e.Since)})
 	case sim.EventLine:
 		from, to := placeIn(m.capitals, e.From), placeIn(m.capitals, e.To)
 		if from >= 0 && to >= 0 && e.Line != nil {

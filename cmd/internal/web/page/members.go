@@ -55,7 +55,7 @@ func (m *machines) showRoles(t float64, out *happenings) {
 // addOutsiders adds a span for each time in which a capital is expelled, or not admitted yet. Call it after addPlans.
 func (p *plotter) addOutsiders(record []terms.Entry, newcomers []string, w wording.Words) {
 	open := map[string]int{} // by capital: the index of its span
-	begin := func(id string, from int64, order int, words ...string) {
+	begin := func(id string, from float64, order int, words ...string) {
 		open[id] = len(p.Spans)
 		p.Spans = append(p.Spans, span{Kind: spanExpelled, Lanes: placesIn(p.run.Capitals, []string{id}), Words: words,
 			From: from, FromOrder: order, To: p.run.EndsAt, Open: true})
@@ -67,10 +67,10 @@ func (p *plotter) addOutsiders(record []terms.Entry, newcomers []string, w wordi
 		for _, e := range record[i].Result.Events {
 			switch e.Kind {
 			case terms.EventExpelled:
-				begin(e.Capitals[0], int64(e.Time), p.entryOrders[i], expulsionLabels(&record[i], w)...)
+				begin(e.Capitals[0], p.exactly(float64(e.Time), i), p.entryOrders[i], expulsionLabels(&record[i], w)...)
 			case terms.EventAdmitted:
 				if at, wasOut := open[e.Capitals[0]]; wasOut {
-					p.Spans[at].endAt(int64(e.Time), p.entryOrders[i])
+					p.Spans[at].endAt(p.exactly(float64(e.Time), i), p.entryOrders[i])
 				}
 			}
 		}

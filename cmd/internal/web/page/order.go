@@ -62,7 +62,7 @@ func eventsBefore(item *sim.Item, events []sim.Event, done int) int {
 	n := sort.Search(len(events), func(i int) bool { return events[i].At >= item.RaftAt })
 	for ; n < len(events) && events[n].At == item.RaftAt; n++ {
 		e := &events[n]
-		if e.Kind == sim.EventTime && e.Time > item.At || n >= done && isFault(e) {
+		if e.Kind == sim.EventTime && sinceEpoch(e.Time, e.Fraction) > sinceEpoch(item.At, item.Fraction) || n >= done && isFault(e) {
 			break
 		}
 	}

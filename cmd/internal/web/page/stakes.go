@@ -33,7 +33,7 @@ type pieces []piece
 
 // set says what is true from a time on. A piece without a kind only ends the last one.
 func (all *pieces) set(at terms.Instant, next piece) {
-	next.From, next.Open = int64(at), true
+	next.From, next.Open = float64(at), true
 	if n := len(*all); n > 0 && (*all)[n-1].Open {
 		last := &(*all)[n-1]
 		saysTheSame := last.Kind == next.Kind && last.Count == next.Count && slices.Equal(last.Words, next.Words)

@@ -54,7 +54,7 @@ func TestStakesAreThoseOfTheState(t *testing.T) {
 			if i+1 < len(record) && record[i+1].Move.Time == at {
 				continue
 			}
-			got, want := stakesDrawn(&f, int64(at)), stakesHeld(state, w)
+			got, want := stakesDrawn(&f, float64(at)), stakesHeld(state, w)
 			slices.Sort(got)
 			slices.Sort(want)
 			if !slices.Equal(got, want) {
@@ -64,7 +64,7 @@ func TestStakesAreThoseOfTheState(t *testing.T) {
 	}
 }
 
-func stakesDrawn(f *filmRun, at int64) (all []string) {
+func stakesDrawn(f *filmRun, at float64) (all []string) {
 	for _, s := range f.Course.Stakes {
 		if !slices.ContainsFunc(f.Course.Spans, func(x span) bool { return x.Plan == s.Plan && x.From <= at }) {
 			continue

@@ -1,10 +1,9 @@
-// One axis for two clocks. In a simulation, only one clock runs at a time: Raft time while the
-// machines work (a moment), and scenario time while they are idle. The axis shows moments and idle
-// parts in turn. The width of a part grows more slowly than its duration, so that short parts can
-// be seen beside long ones.
+// The axis of a run has parts in which the machines run (moments), and idle parts that the run skips.
+// The width of a part grows more slowly than its duration, so that short parts can be seen beside long ones.
 //
 // Each part has positions on the axis (x0 to x1, between 0 and 1), Raft times (t0 to t1) and
-// scenario times (s0 to s1).
+// scenario times (s0 to s1). A moment of a simulation stays at s0 until the Raft time "gap", if it has
+// one. From there, its scenario time is as far after s0 as its Raft time is after "since".
 
 import { countUpTo } from "./track.js";
 
@@ -59,19 +58,29 @@ export class Axis {
     // In an idle part, the page must not show the events of the next moment yet. That moment begins
     // at p.t0, so t is just before p.t0.
     const t = p.kind === "idle" ? p.t0 - 1e-6 : p.t0 + (p.t1 - p.t0) * f;
-    return { t, s: p.s0 + (p.s1 - p.s0) * f, idle: p.kind === "idle" };
+    return { t, s: p.gap === undefined ? p.s0 + (p.s1 - p.s0) * f : timeIn(p, t), idle: p.kind === "idle" };
+  }
+
+  /**
+   * timeAt returns the scenario time at a Raft time of a simulation.
+   * @param {number} t
+   * @returns {number}
+   */
+  timeAt(t) {
+    return timeIn(this.parts[Math.max(countUpTo(this.t0s, t) - 1, 0)], t);
   }
 
   /** xOfScenario returns the position of a scenario time. */
   xOfScenario(s) {
     const p = this.parts[Math.max(countUpTo(this.s0s, s) - 1, 0)];
     if (p.kind === "moment" && p.s0 === p.s1) return p.x0;
+    if (p.gap !== undefined) return p.x0 + (p.x1 - p.x0) * fraction(Math.max(p.gap, p.since + (s - p.s0) * 1000), p.t0, p.t1);
     return p.x0 + (p.x1 - p.x0) * fraction(s, p.s0, p.s1);
   }
 
   /** xOfFirst returns where a scenario time begins: before all moments that happen at it. */
   xOfFirst(s) {
-    const p = this.parts[countUpTo(this.s0s, s - 1e-3)];
+    const p = this.parts[countUpTo(this.s0s, s - 1e-4)];
     return p?.s0 === s ? p.x0 : this.xOfScenario(s);
   }
 
@@ -85,7 +94,17 @@ function fraction(v, from, to) {
   return Math.min(Math.max((v - from) / (to - from), 0), 1);
 }
 
+/**
+ * timeIn returns the scenario time at a Raft time of a moment, in whole ms.
+ * @param {{s0: number, s1: number, gap?: number, since?: number}} moment
+ * @param {number} t
+ */
+function timeIn({ s0, s1, gap = Infinity, since = 0 }, t) {
+  return t > gap ? Math.min(Math.round(s0 * 1000 + Math.max(t - since, 0)) / 1000, s1) : s0;
+}
+
 function simulatedParts(run) {
+  const gapTimes = run.gaps.map(([t]) => t);
   const clock = run.clock.length ? run.clock : [[0, run.start]];
   const parts = [];
   clock.forEach(([t0, s], i) => {
@@ -96,6 +115,8 @@ function simulatedParts(run) {
       parts.push(idle);
     }
     const moment = { kind: "moment", t0, t1, s0: s, s1: s, weight: Math.sqrt(t1 - t0 + 4) };
+    const [gap, since] = run.gaps[countUpTo(gapTimes, t0 - 1e-6)] ?? [];
+    if (gap < t1) Object.assign(moment, { gap, since, s1: timeIn({ s0: s, s1: clock[i + 1]?.[1] ?? Infinity, gap, since }, t1) });
     if (parts.length) parts.at(-1).next = moment;
     parts.push(moment);
   });

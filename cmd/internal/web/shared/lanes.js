@@ -549,8 +549,8 @@ export class Lanes {
     }
     // The time of day at which each moment of the axis begins, if there is room.
     free = -1e9;
-    const clockWidth = run.seconds ? 48 : 30;
     for (const p of run.axis.moments) {
+      const clockWidth = g.measureText(clock(p.s0, run)).width;
       const px = this.px(p.x0);
       if (px < 0 || px > this.width - clockWidth || px < free || this.px(p.x1) - px < 60) continue;
       g.fillText(clock(p.s0, run), px, 22);
@@ -798,9 +798,7 @@ function legend(run) {
       h("ul", {}, bars), h("ul", {}, [...moves, "other"].map(mark)));
   }
   return h("details.legend", {}, h("summary", {}, "How to read this chart"),
-    h("p", {}, "The axis shows two clocks. Shaded columns show node activity, " +
-      "which takes milliseconds of Raft time and no scenario time. ",
-      "Between the columns, hours and days pass in the scenario, and the nodes are idle. Long periods are compressed."),
+    h("p", {}, "Shaded columns show node activity. The run skips the time between them. Long periods are compressed."),
     h("ul", {}, bars), h("ul", {}, lane("leader", "Raft leader"),
       lane("candidate", run.entries.size ? "candidate" : "requesting pre-votes or votes"),
       run.entries.size ? lane("asks", "requesting pre-votes") : null,

@@ -1,8 +1,7 @@
 // A run, and its state at each moment. The data of a run is called a film. A film has the state of
 // the plans after each move, so this script need not know the rules.
 //
-// A run has two clocks. Scenario time is the time in the negotiation. Raft time is the time that
-// the machines need.
+// Scenario time is the time in the negotiation. Raft time is the same, without the parts that the run skips.
 
 import { Track, countUpTo } from "./track.js";
 import { Axis } from "./axis.js";
@@ -62,6 +61,7 @@ export class Run {
       laterNeeds: film.laterNeeds, seconds: Boolean(film.seconds), agreements: [] });
     this.raftEnd = 0;
     this.clock = [];
+    this.gaps = film.gaps ?? [];
     this.role = film.capitals.map(() => new Track([DOWN, 0]));
     this.seesDisks = film.on !== "cluster"; // of a process, the page knows only a part of what it stores
     this.stored = film.capitals.map(() => new Track(0));
@@ -150,9 +150,8 @@ export class Run {
   /** showDetails makes the small steps of Raft, such as votes and commits, steps of the run, or takes them out again. */
   showDetails(on) {
     const main = this.steps.filter((s) => !s.detail);
-    const days = this.clock.map(([t]) => t);
     const small = (on ? this.details : []).map(({ t, text, arrows }) => ({ text, arrows, t, detail: true, machine: true, who: [],
-      at: this.clock[countUpTo(days, t) - 1]?.[1] ?? this.start }));
+      at: this.axis.timeAt(t) }));
     this.steps = [...small, ...main].sort((a, b) => a.t - b.t);
     this.stepTimes = this.steps.map((s) => s.t);
   }

@@ -40,12 +40,16 @@ export class Player {
     if (!this.places.length) return;
     this.place = Math.min(Math.max(place, 0), this.last);
     this.slider.value = this.last ? this.place : 1;
-    const { time, hour, text } = this.places[this.place];
+    this.showTime(this.places[this.place]);
+    this.show(this.places[this.place], this.place);
+  }
+
+  /** @param {{time: string, hour: string, text?: string}} moment the present place, or a time before the next */
+  showTime({ time, hour, text }) {
     const day = time ? time[0].toUpperCase() + time.slice(1) : "";
     const where = this.place === this.last ? this.nameOfEnd : `${this.place + 1} of ${this.last + 1}`;
     put(this.clock, h("b", {}, day), hour && ` · ${hour}`, ` · ${where}`);
     this.slider.setAttribute("aria-valuetext", [day, hour, where, text].filter(Boolean).join(", "));
-    this.show(this.places[this.place], this.place);
   }
 
   /** step goes to the next place (1) or to the one before (-1). After the end comes the first. */

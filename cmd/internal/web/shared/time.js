@@ -8,7 +8,7 @@ export const DATES = 2; // the value of run.dating if the scenario has a date ot
 const two = (n) => String(n).padStart(2, "0");
 
 /** local returns a date whose UTC fields show what the clocks in the zone of the run show. */
-const local = (s, run) => new Date((s + run.zone) * 1000);
+const local = (s, run) => new Date(Math.round((s + run.zone) * 1000));
 
 /** midnight returns when the day of a time began in the zone of the run. */
 export function midnight(s, run) {
@@ -21,7 +21,8 @@ function dayNumber(s, run) {
 
 export function clock(s, run) {
   const d = local(s, run);
-  const seconds = run.seconds ? `:${two(d.getUTCSeconds())}` : "";
+  const fraction = d.getUTCMilliseconds() && !run.live ? `.${String(d.getUTCMilliseconds()).padStart(3, "0")}` : "";
+  const seconds = run.seconds ? `:${two(d.getUTCSeconds())}${fraction}` : "";
   return `${two(d.getUTCHours())}:${two(d.getUTCMinutes())}${seconds}`;
 }
 

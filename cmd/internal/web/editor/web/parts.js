@@ -72,7 +72,7 @@ export function partsOf(geometry, run, played) {
     const n = seen.get(part.key) ?? 0;
     seen.set(part.key, n + 1);
     const isTwin = (n > 0 && part.look !== "mark") || (part.owner === undefined && !part.vote && !part.capital);
-    const latest = Math.max(latestOf(geometry, run, played), part.isEndless ? 0 : part.at);
+    const latest = Math.max(latestOf(geometry, run, played), part.isEndless ? 0 : Math.ceil(part.at));
     return { ...part, key: `${part.key} ${n}`, isTwin, min: part.min ?? run.start, max: part.max ?? latest };
   });
 }
@@ -160,9 +160,9 @@ function partsOfFault({ span, box }, geometry, run, { steps }) {
   /** @type {Piece[]} */
   const ends = [
     { ...common, key: `start ${owner}`, look: "start", name: `Start of the ${noun}`, box: start, ...by("start"),
-      max: span.open ? undefined : to - finestUnit(run) },
+      max: span.open ? undefined : Math.ceil(to) - finestUnit(run) },
     { ...common, key: `end ${owner} ${isPartlyHealed && healer}`, look: "end", name: `End of the ${noun}`, box: end, ...ending,
-      at: to, min: span.from + finestUnit(run), isEndless: span.open },
+      at: to, min: Math.floor(span.from) + finestUnit(run), isEndless: span.open },
   ];
   /** @type {Piece} */
   const body = { ...common, key: `body ${owner}`, look: "body", name: `The ${noun}`, box: track, ...by("move") };

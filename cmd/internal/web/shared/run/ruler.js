@@ -21,8 +21,8 @@ export function rulerOf(frame, run, decisions) {
   const { knots, opening } = frame.scale;
   const [first, last] = [knots[0].at, knots[knots.length - 1].at];
   const isShort = last - first < DAY;
-  const shortUnit = run.seconds ? 1 : 60;
-  const unitOf = (/** @type {number} */ at) => (isShort ? Math.floor(at / shortUnit) : midnight(at, run));
+  const shortUnit = run.seconds ? 1 : 60000; // ms
+  const unitOf = (/** @type {number} */ at) => (isShort ? Math.floor(Math.round(at * 1000) / shortUnit) : midnight(at, run));
   const events = knots.map((knot) => knot.at).filter((at, i, all) => i === 0 || unitOf(at) !== unitOf(all[i - 1]));
   // A day's tick is at its midnight, because the axis stands still while a change moves the events.
   const times = isShort ? events : events.map((at) => Math.max(first, midnight(at, run)));

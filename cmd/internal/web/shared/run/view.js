@@ -176,6 +176,8 @@ export class RunView {
   show(place, i) {
     const isLast = i === this.player.last;
     for (const column of this.columns) column.show(place, i, isLast);
+    const exact = this.columns[0].machines?.exact;
+    if (exact && this.run.seconds) this.player.showTime(timeOf(exact.s, this.run));
     this.options.onshow?.(isLast ? 0 : this.run.steps.findLast((step, j) => j <= place.at[0] && step.item)?.item ?? 0);
   }
 
@@ -195,9 +197,21 @@ export class RunView {
   open(fragment) {
     const { steps } = this.run;
     const at = new URLSearchParams(fragment).get("at") ?? "";
-    if (!/^\d+$/.test(at) && !Number.isNaN(Date.parse(at))) return this.seek(0, steps.findLastIndex((step) => step.at <= Date.parse(at) / 1000));
+    if (!/^\d+$/.test(at) && !Number.isNaN(Date.parse(at))) return this.seekTime(Date.parse(at) / 1000);
     const found = steps.findIndex((step) => step.item === Number(at));
     if (found >= 0) this.seek(0, found);
+  }
+
+  /**
+   * seekTime goes to the last step of a time. Between two steps, it shows the nodes as they were then.
+   * @param {number} at
+   */
+  seekTime(at) {
+    const { run, columns: [{ machines }] } = this;
+    const step = run.steps.findLastIndex((one) => one.at <= at);
+    const isBetween = step >= 0 && run.steps[step].at < at;
+    if (isBetween && machines && run.gaps.length) machines.seekTo({ x: run.axis.xOfScenario(at) });
+    else this.seek(0, step);
   }
 
   /** @param {import("./types.js").Difference} difference */

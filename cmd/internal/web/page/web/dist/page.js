@@ -329,17 +329,26 @@
       const f = fraction(x, p.x0, p.x1);
       if (p.kind === "idle" && f >= 1 && p.next) return { t: p.next.t0, s: p.next.s0, idle: false };
       const t12 = p.kind === "idle" ? p.t0 - 1e-6 : p.t0 + (p.t1 - p.t0) * f;
-      return { t: t12, s: p.s0 + (p.s1 - p.s0) * f, idle: p.kind === "idle" };
+      return { t: t12, s: p.gap === void 0 ? p.s0 + (p.s1 - p.s0) * f : timeIn(p, t12), idle: p.kind === "idle" };
+    }
+    /**
+     * timeAt returns the scenario time at a Raft time of a simulation.
+     * @param {number} t
+     * @returns {number}
+     */
+    timeAt(t12) {
+      return timeIn(this.parts[Math.max(countUpTo(this.t0s, t12) - 1, 0)], t12);
     }
     /** xOfScenario returns the position of a scenario time. */
     xOfScenario(s2) {
       const p = this.parts[Math.max(countUpTo(this.s0s, s2) - 1, 0)];
       if (p.kind === "moment" && p.s0 === p.s1) return p.x0;
+      if (p.gap !== void 0) return p.x0 + (p.x1 - p.x0) * fraction(Math.max(p.gap, p.since + (s2 - p.s0) * 1e3), p.t0, p.t1);
       return p.x0 + (p.x1 - p.x0) * fraction(s2, p.s0, p.s1);
     }
     /** xOfFirst returns where a scenario time begins: before all moments that happen at it. */
     xOfFirst(s2) {
-      const p = this.parts[countUpTo(this.s0s, s2 - 1e-3)];
+      const p = this.parts[countUpTo(this.s0s, s2 - 1e-4)];
       return p?.s0 === s2 ? p.x0 : this.xOfScenario(s2);
     }
     get moments() {
@@ -350,7 +359,11 @@
     if (to2 <= from) return 1;
     return Math.min(Math.max((v - from) / (to2 - from), 0), 1);
   }
+  function timeIn({ s0, s1, gap = Infinity, since = 0 }, t12) {
+    return t12 > gap ? Math.min(Math.round(s0 * 1e3 + Math.max(t12 - since, 0)) / 1e3, s1) : s0;
+  }
   function simulatedParts(run) {
+    const gapTimes = run.gaps.map(([t12]) => t12);
     const clock2 = run.clock.length ? run.clock : [[0, run.start]];
     const parts = [];
     clock2.forEach(([t0, s2], i) => {
@@ -361,6 +374,8 @@
         parts.push(idle);
       }
       const moment = { kind: "moment", t0, t1, s0: s2, s1: s2, weight: Math.sqrt(t1 - t0 + 4) };
+      const [gap, since] = run.gaps[countUpTo(gapTimes, t0 - 1e-6)] ?? [];
+      if (gap < t1) Object.assign(moment, { gap, since, s1: timeIn({ s0: s2, s1: clock2[i + 1]?.[1] ?? Infinity, gap, since }, t1) });
       if (parts.length) parts.at(-1).next = moment;
       parts.push(moment);
     });
@@ -522,6 +537,7 @@
       });
       this.raftEnd = 0;
       this.clock = [];
+      this.gaps = film2.gaps ?? [];
       this.role = film2.capitals.map(() => new Track([DOWN, 0]));
       this.seesDisks = film2.on !== "cluster";
       this.stored = film2.capitals.map(() => new Track(0));
@@ -606,7 +622,6 @@
     /** showDetails makes the small steps of Raft, such as votes and commits, steps of the run, or takes them out again. */
     showDetails(on2) {
       const main2 = this.steps.filter((s2) => !s2.detail);
-      const days = this.clock.map(([t12]) => t12);
       const small = (on2 ? this.details : []).map(({ t: t12, text, arrows }) => ({
         text,
         arrows,
@@ -614,7 +629,7 @@
         detail: true,
         machine: true,
         who: [],
-        at: this.clock[countUpTo(days, t12) - 1]?.[1] ?? this.start
+        at: this.axis.timeAt(t12)
       }));
       this.steps = [...small, ...main2].sort((a, b) => a.t - b.t);
       this.stepTimes = this.steps.map((s2) => s2.t);
@@ -850,12 +865,15 @@
       if (!this.places.length) return;
       this.place = Math.min(Math.max(place2, 0), this.last);
       this.slider.value = this.last ? this.place : 1;
-      const { time, hour, text } = this.places[this.place];
+      this.showTime(this.places[this.place]);
+      this.show(this.places[this.place], this.place);
+    }
+    /** @param {{time: string, hour: string, text?: string}} moment the present place, or a time before the next */
+    showTime({ time, hour, text }) {
       const day2 = time ? time[0].toUpperCase() + time.slice(1) : "";
       const where = this.place === this.last ? this.nameOfEnd : `${this.place + 1} of ${this.last + 1}`;
       put(this.clock, h("b", {}, day2), hour && ` · ${hour}`, ` · ${where}`);
       this.slider.setAttribute("aria-valuetext", [day2, hour, where, text].filter(Boolean).join(", "));
-      this.show(this.places[this.place], this.place);
     }
     /** step goes to the next place (1) or to the one before (-1). After the end comes the first. */
     step(by) {
@@ -932,7 +950,7 @@
   var DAY = 86400;
   var DATES = 2;
   var two = (n) => String(n).padStart(2, "0");
-  var local = (s2, run) => new Date((s2 + run.zone) * 1e3);
+  var local = (s2, run) => new Date(Math.round((s2 + run.zone) * 1e3));
   function midnight(s2, run) {
     return Math.floor((s2 + run.zone) / DAY) * DAY - run.zone;
   }
@@ -941,7 +959,8 @@
   }
   function clock(s2, run) {
     const d = local(s2, run);
-    const seconds = run.seconds ? `:${two(d.getUTCSeconds())}` : "";
+    const fraction2 = d.getUTCMilliseconds() && !run.live ? `.${String(d.getUTCMilliseconds()).padStart(3, "0")}` : "";
+    const seconds = run.seconds ? `:${two(d.getUTCSeconds())}${fraction2}` : "";
     return `${two(d.getUTCHours())}:${two(d.getUTCMinutes())}${seconds}`;
   }
   function shortDate(s2, run) {
@@ -5007,8 +5026,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         free = px + width + 10;
       }
       free = -1e9;
-      const clockWidth = run.seconds ? 48 : 30;
       for (const p of run.axis.moments) {
+        const clockWidth = g.measureText(clock(p.s0, run)).width;
         const px = this.px(p.x0);
         if (px < 0 || px > this.width - clockWidth || px < free || this.px(p.x1) - px < 60) continue;
         g.fillText(clock(p.s0, run), px, 22);
@@ -5254,12 +5273,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       "details.legend",
       {},
       h("summary", {}, "How to read this chart"),
-      h(
-        "p",
-        {},
-        "The axis shows two clocks. Shaded columns show node activity, which takes milliseconds of Raft time and no scenario time. ",
-        "Between the columns, hours and days pass in the scenario, and the nodes are idle. Long periods are compressed."
-      ),
+      h("p", {}, "Shaded columns show node activity. The run skips the time between them. Long periods are compressed."),
       h("ul", {}, bars),
       h(
         "ul",
@@ -5989,8 +6003,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     const { knots, opening } = frame.scale;
     const [first, last] = [knots[0].at, knots[knots.length - 1].at];
     const isShort = last - first < DAY;
-    const shortUnit = run.seconds ? 1 : 60;
-    const unitOf = (at3) => isShort ? Math.floor(at3 / shortUnit) : midnight(at3, run);
+    const shortUnit = run.seconds ? 1 : 6e4;
+    const unitOf = (at3) => isShort ? Math.floor(Math.round(at3 * 1e3) / shortUnit) : midnight(at3, run);
     const events = knots.map((knot) => knot.at).filter((at3, i, all) => i === 0 || unitOf(at3) !== unitOf(all[i - 1]));
     const times = isShort ? events : events.map((at3) => Math.max(first, midnight(at3, run)));
     const decided = new Set(decisions.map(unitOf));
@@ -7341,6 +7355,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     show(place2, i) {
       const isLast = i === this.player.last;
       for (const column of this.columns) column.show(place2, i, isLast);
+      const exact = this.columns[0].machines?.exact;
+      if (exact && this.run.seconds) this.player.showTime(timeOf(exact.s, this.run));
       this.options.onshow?.(isLast ? 0 : this.run.steps.findLast((step, j) => j <= place2.at[0] && step.item)?.item ?? 0);
     }
     /**
@@ -7358,9 +7374,20 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     open(fragment) {
       const { steps } = this.run;
       const at3 = new URLSearchParams(fragment).get("at") ?? "";
-      if (!/^\d+$/.test(at3) && !Number.isNaN(Date.parse(at3))) return this.seek(0, steps.findLastIndex((step) => step.at <= Date.parse(at3) / 1e3));
+      if (!/^\d+$/.test(at3) && !Number.isNaN(Date.parse(at3))) return this.seekTime(Date.parse(at3) / 1e3);
       const found = steps.findIndex((step) => step.item === Number(at3));
       if (found >= 0) this.seek(0, found);
+    }
+    /**
+     * seekTime goes to the last step of a time. Between two steps, it shows the nodes as they were then.
+     * @param {number} at
+     */
+    seekTime(at3) {
+      const { run, columns: [{ machines }] } = this;
+      const step = run.steps.findLastIndex((one) => one.at <= at3);
+      const isBetween = step >= 0 && run.steps[step].at < at3;
+      if (isBetween && machines && run.gaps.length) machines.seekTo({ x: run.axis.xOfScenario(at3) });
+      else this.seek(0, step);
     }
     /** @param {import("./types.js").Difference} difference */
     difference({ text, table: table3, more, parting, moves, steps }) {
