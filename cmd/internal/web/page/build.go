@@ -66,9 +66,6 @@ func filmOf(run *Run) filmRun {
 	for i := range events {
 		machines.take(&events[i], &f.happenings)
 	}
-	if n := len(f.Clock); n > 0 { // EndedAt has no fraction
-		f.EndsAt = max(f.EndsAt, f.Clock[n-1][1])
-	}
 	if !machines.exact && !f.Still {
 		f.addVoteless(r.Voteless)
 	}
@@ -151,7 +148,7 @@ func (f *filmRun) addSteps(run *Run, stops []stop) {
 		if item.Kind == sim.ItemUnsettled {
 			s.Text = strings.TrimSpace(s.Text + " " + snapshotLoop(run.Messages, item.RaftAt, wording.WordsIn(run.Scenario)))
 		}
-		f.Steps = append(f.Steps, s)
+		f.Steps, f.EndsAt = append(f.Steps, s), max(f.EndsAt, s.At) // the report's end has no fraction
 	}
 	slices.SortStableFunc(f.Steps, func(a, b filmStep) int { return cmp.Compare(a.T, b.T) })
 }
