@@ -110,10 +110,24 @@ func TestOneClock(t *testing.T) {
 // After three seconds the nodes can be quiet, and the rest of the time is then skipped.
 func lateFault(r *sim.Report) string {
 	faults := slices.DeleteFunc(slices.Clone(r.Timeline), func(it sim.Item) bool { return it.Kind != sim.ItemFault })
-	const slack = time.Millisecond // the goroutines of a node take a moment to end
+	// A fault waits for the moves that stand before it with the same time, and a reaction for the move that it follows.
+	waited := make([]time.Duration, len(faults))
+	for i := range faults {
+		isBefore := func(it sim.Item) bool {
+			isClose := it.RaftAt <= faults[i].RaftAt && faults[i].RaftAt-it.RaftAt < 100*time.Millisecond
+			return it.Kind != sim.ItemFault && isClose
+		}
+		sharesTime := func(step model.Step) bool {
+			return step.At != nil && step.Pos != faults[i].Pos && step.At.Least() == model.MillisOf(faults[i].At.Sub(r.Scenario.Start))+faults[i].Fraction
+		}
+		if slices.ContainsFunc(r.Timeline, isBefore) || slices.ContainsFunc(r.Scenario.Script, sharesTime) {
+			waited[i] = 300 * time.Millisecond
+		}
+	}
 	for i := 1; i < len(faults); i++ {
 		a, b := &faults[i-1], &faults[i]
 		want, got := (model.MillisOf(b.At.Sub(a.At)) + b.Fraction - a.Fraction).Duration(), b.RaftAt-a.RaftAt
+		slack := time.Millisecond + max(waited[i-1], waited[i])
 		if got > want+slack || got < min(want, 3*time.Second)-slack {
 			return fmt.Sprintf("the nodes ran for %v between %q and %q, want %v", got, a.Text, b.Text, want)
 		}

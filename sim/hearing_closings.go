@@ -40,6 +40,7 @@ type closings struct {
 type opening struct {
 	index uint64
 	at    terms.Instant
+	known terms.Instant // when it was committed, which a fault can make much later
 }
 
 // inability says why a capital's node cannot record a move now, or returns "".
@@ -86,7 +87,7 @@ func (h *hearing) noteClosings() {
 			closes := isOpen && (e.Kind == terms.EventStagePassed || e.Kind == terms.EventDecided)
 			switch {
 			case e.Kind == terms.EventStageOpened, e.Kind == terms.EventVersion:
-				h.open[e.Plan] = opening{entry.Index, e.Time}
+				h.open[e.Plan] = opening{entry.Index, e.Time, h.now}
 			case closes, e.Kind == terms.EventExtended:
 				delete(h.open, e.Plan)
 				isByMove := entry.Move.Verb != terms.VerbClock
@@ -125,7 +126,7 @@ func (h *hearing) noteUnable(x Unable, vote opening, end terms.Instant, endsNow 
 		}
 		if hasClosed := x.Closed != 0 || !endsNow; why == "" && hasClosed && vote.at < end { // who is back only at the close had no time to answer
 			isUnaware, _ := h.isUnaware(c, x.Plan, vote.at, end-1)
-			why = orUnaware(h.inabilityAt(c, end-1), isUnaware)
+			why = orUnaware(h.inabilityAt(c, end-1), isUnaware || vote.index > 0 && vote.known > end)
 		}
 		if x.Capital, x.Why = c.id, why; why != "" {
 			h.report.Unable = append(h.report.Unable, x)

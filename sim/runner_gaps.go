@@ -75,8 +75,8 @@ func (r *runner) look() time.Duration {
 		if ahead >= longGap || ahead >= r.agenda.gap() || stepsWait || isWhole && !r.machines.faulted {
 			return never
 		}
-		// The nanosecond keeps it from sharing an instant with the timeout of a request.
-		if at := r.machines.since + ahead.Duration() + time.Nanosecond; at > r.raftTime() {
+		// It sees all of its millisecond, as the rows of that time do, and shares no instant with the timeout of a request.
+		if at := r.machines.since + (ahead + 1).Duration() - time.Nanosecond; at > r.raftTime() {
 			return at
 		}
 		r.recorder.collect()

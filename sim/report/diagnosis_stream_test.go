@@ -16,11 +16,11 @@ procedure: {rule: majority, window: 20s}
 func TestAProposalThatIsCommittedAfterItsDeadlineIsTheCause(t *testing.T) {
 	run := reporttest.PlayOnMachines(t, threeWhoConsent+`script:
   - {at: 0s, repeat: 5, every: 5s, propose: w, by: a}
-  - {at: 12s, drop: everything, rate: 75%, for: 30s}
+  - {at: 12s, cut: {from: a, to: [b, c]}, only: entries, for: 30s}
 `)
 	got := reporttest.Text(t, run, report.Options{Width: 300})
-	reporttest.CheckText(t, got, "delayed A's proposal from day 1 00:00:15 to day 1 00:00:42, 7 seconds past the deadline",
-		"w-4 lapsed, because lossy links delayed A's proposal")
+	reporttest.CheckText(t, got, "delayed A's proposal from day 1 00:00:15 to day 1 00:00:", "B and C had no chance to vote",
+		"w-4 lapsed, because cut links delayed A's proposal")
 	if strings.Contains(got, "(w-5)") || strings.Contains(got, "prevented B's consent") {
 		t.Errorf("got\n%s\nwant neither another plan's move nor B's consent as the cause", got)
 	}

@@ -61,7 +61,7 @@ script:
 			`UNDECIDED`, `cut links.* waits Bob .* 5-\d+ Bob consent \(p\), stored \d+ times`},
 		"a candidate has a later term": {`
   - {at: day 2, isolate: cy}
-  - {at: day 2, timeout: cy, settle: 5s}`,
+  - {at: day 2, timeout: cy}`,
 			`LAPSED`, `Ann \(leader\), Bob:.* Cy \(candidate, cut-off, Raft term 3\)`},
 		"a wiped node has no vote": {`
   - {at: day 4, crash: ann}
@@ -111,8 +111,8 @@ func TestOnlyAClusterRunSaysThatATimeoutIsATransfer(t *testing.T) {
 
 func TestACutOffLeaderIsNotDenied(t *testing.T) {
 	run := reporttest.PlayOnMachines(t, `capitals: [ann, bob, cy]
-script: [{at: day 1, isolate: ann, settle: false}]
-expect: [{leader: ann}]`)
+script: [{at: 1s, isolate: ann}]
+expect: [{at: 1.1s, leader: ann}]`)
 	if got := reporttest.Text(t, run, reporttest.WideRows); !strings.Contains(got, "there is no Raft leader that reaches a quorum") {
 		t.Error(got)
 	}

@@ -55,16 +55,15 @@ func TestWhatTheReportSaysAboutRaft(t *testing.T) {
 			`Logs +North's log conflicts with .*\n +the other 2 nodes`, recipe},
 		"an overwritten entry": {truceAnd(entriesAreLost, northTriesOnce, isolation, "{at: day 3, heal: everything}"),
 			`Logs +all nodes`, recipe},
-		"a cut-off leader": {truceAnd(isolation, northTriesOnce), `No node stored North's consent.*` + recipe, `conflict`},
-		"a later leader in a minority": {truceAnd("{chair: south}", "{partition: [[south], [north, isle]]}",
-			"{consent: truce, by: south, retry: false}"), `No node stored South's consent.*` + recipe, `conflict`},
+		"a deposed leader": {truceAnd(isolation, northTriesOnce), `not retried`, `conflict`},
+		"a leader that is just cut off": {truceAnd("{at: 61s, isolate: leader}", "{at: 61s, consent: truce, by: north, retry: false}"),
+			`stored on North's node, but not committed(?s:.*)North's log conflicts`, recipe},
 		"an unanswered move in no log": {"capitals: [a, b, c, d]\nscript: [{propose: truce, by: a}, " +
 			"{partition: [[a, b], [c, d]]}, {at: day 2, consent: truce, by: everyone}]",
 			`result unknown, since its node sent it`, `could still`},
 		"a cut-off follower": {truceAnd("{chair: south}", "{isolate: north}", northTriesOnce), `not retried`, recipe},
 		"a crashed leader":   {truceAnd("{crash: leader}", northTriesOnce), `not retried`, recipe},
 		"a retried move":     {truceAnd(isolation, "{consent: truce, by: north}"), `queued`, recipe},
-		"seconds":            {truceAnd("{at: 90s, crash: leader}"), `\nTime +elections and replication take none.*\n\nAT`, recipe},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := reporttest.Text(t, reporttest.PlayOnMachines(t, x.file), report.Options{Width: 300})

@@ -15,7 +15,7 @@ import (
 const (
 	threeNodesAnd = "format: 2\ncapitals: [a, b, c]\nscript: "
 	racesACrash   = "[{at: 5s, crash: leader, settle: false}, {at: 5s, say: Hello, by: c}]"
-	followsACrash = "[{at: 5s, crash: leader}, {at: 5s, say: Hello, by: c}]"
+	followsACrash = "[{at: 5min, crash: leader}, {at: 5min, say: Hello, by: c}]"
 	limitsBoth    = "\nexpect: [{slowest: failover, under: 1ms}, {slowest: commit, under: 1ms}]"
 )
 

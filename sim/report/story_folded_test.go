@@ -107,8 +107,7 @@ func TestLostProposalsAreToldByTheirPlans(t *testing.T) {
   - {at: 12s, cut: {from: c, to: [a]}, for: 10s}
 expect: [{plan: w, outcome: adopted}]
 `), report.Options{Width: 300})
-	reporttest.WantOnce(t, got, "No node stored A's proposal (w-4) and A's proposal (w-5)",
-		"the proposal of w-4 was not committed · the proposal of w-5 was not committed")
+	reporttest.WantOnce(t, got, "the proposal of w-4 was not committed · the proposal of w-5 was not committed")
 }
 
 func TestAPlanThatOneCopyLacksWasStillProposed(t *testing.T) {

@@ -49,7 +49,7 @@ func EventsUntil(events []sim.Event, at terms.Instant, fraction model.Millis) []
 	case ahead == 0:
 		return events[:began+gap]
 	}
-	end := events[began+gap].Since + ahead.Duration() + time.Nanosecond
+	end := events[began+gap].Since + (ahead + 1).Duration() - time.Nanosecond
 	if i := slices.IndexFunc(events[began:], func(e sim.Event) bool { return e.At > end }); i >= 0 {
 		return events[:began+i]
 	}

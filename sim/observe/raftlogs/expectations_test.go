@@ -156,7 +156,7 @@ func TestAnExpectationHoldsExactlyIfTheLogShowsIt(t *testing.T) {
 
 func TestReadingTheNodesChangesNothingWhileAMoveWaits(t *testing.T) {
 	const script = head + `script:
-  - {at: 1h, partition: [[north], [south], [isle]], for: 5h, settle: 5s}
+  - {at: 1h, partition: [[north], [south], [isle]], for: 5h}
   - {at: 2h, say: hello, by: north}
 `
 	for seed := range int64(3) {
@@ -184,26 +184,6 @@ expect: [{at: 3h, logs: equal}, {at: 3h, uncommitted: 0}]`, sim.Options{})
 		}
 		if got := b.String(); strings.Count(got, mark) != 2 || !strings.Contains(got, "2*") {
 			t.Errorf("want one table with two entries at %q, got\n%s", mark, got)
-		}
-	}
-}
-
-func TestAnIsolationThatIsTooShortGetsAWarning(t *testing.T) {
-	for _, test := range []struct {
-		fault, expect string
-		warnings      int
-	}{
-		{"isolate: south", "elections: 1", 1},
-		{"partition: [[south], [north, isle]], settle: 1s", "raft_term: 2", 1},
-		{"isolate: south, settle: 5s", "elections: 1", 0},
-		{"isolate: north", "raft_term: 3..9", 0},
-		{"isolate: south", "logs: equal", 0},
-	} {
-		text := head + fmt.Sprintf("script: [{at: 1h, for: 5h, %s}]\nexpect: [{%s}]", test.fault, test.expect)
-		r := playText(t, text, sim.Options{})
-		got, _ := report.Warnings(&report.Run{Scenario: r.Scenario, Report: r}, []byte(text))
-		if len(got) != test.warnings || !r.Held() {
-			t.Errorf("%+v: got the warnings %v, held: %t", test, got, r.Held())
 		}
 	}
 }

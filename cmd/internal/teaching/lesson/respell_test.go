@@ -85,7 +85,7 @@ func withLengths(f *faultfile.File, lines []scriptLine, _ *rand.Rand) []scriptLi
 		end := f.EndOf(i)
 		isThen := func(x model.Step) bool { return x.At != nil && x.At.Least() == end.At }
 		if end.IsOwn && slices.IndexFunc(script, isThen) == end.Step {
-			lines[i]["for"], lines[end.Step] = faultfile.Duration(end.At-step.At.Min), nil
+			lines[i]["for"], lines[end.Step] = (end.At - step.At.Least()).YAML(), nil
 		}
 	}
 	return slices.DeleteFunc(lines, func(line scriptLine) bool { return line == nil })
