@@ -2,12 +2,15 @@ package node
 
 import (
 	"bytes"
+	"errors"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 
 	"github.com/hashicorp/raft"
 
+	"github.com/parley-sim/parley/node/storage"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -47,9 +50,51 @@ func TestARestartChecksOnlyAnAlteredRecord(t *testing.T) {
 		if err := log.StoreLog(&entry); err != nil {
 			t.Fatal(err)
 		}
-		c.start()
-		if got := c.nodes["a"].Record(); len(got) != moves.Len()-1 {
-			t.Errorf("the record ends with %+v, want the altered move left out", got[len(got)-1].Move)
+		if _, err := Start(t.Context(), c.config("a")); !errors.Is(err, storage.ErrDamaged) || checks.Load() == 0 {
+			t.Errorf("with an altered move, Start returned %v after %d checks; want ErrDamaged", err, checks.Load())
+		}
+	})
+}
+
+// cutLastEntry deletes the last entry in the log of a stopped node.
+func (c *cluster) cutLastEntry(id string) {
+	last, _ := c.stores[id].Log.LastIndex() // memory never fails
+	must(c.t, c.stores[id].Log.DeleteRange(last, last))
+}
+
+func TestAShortLogIsFilledByTheOthers(t *testing.T) {
+	for _, ids := range [][]string{{"kyiv", "london"}, {"kyiv", "london", "moscow"}} {
+		synctest.Test(t, func(t *testing.T) {
+			c := startedCluster(t, ids...)
+			defer c.stop()
+			c.say("kyiv", "veto")
+			c.waitSynced()
+			c.stop()
+			c.cutLastEntry("london")
+			for range 2 { // the second time, only the sign is left
+				c.startWithFounders("london")
+				c.await("london to say why it waits", func() bool {
+					return strings.Contains(c.nodes["london"].NoVoteReason(), "noted as committed")
+				})
+				c.crash("london")
+			}
+			c.startWithFounders(ids...)
+			c.awaitNoSign("london")
+			c.checkStatements("veto")
+		})
+	}
+}
+
+func TestAShortLogThatNobodyCanFillIsDamaged(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := startedCluster(t, "kyiv")
+		c.say("kyiv", "veto")
+		c.stop()
+		c.cutLastEntry("kyiv")
+		for range 2 {
+			if _, err := Start(t.Context(), c.config("kyiv")); !errors.Is(err, storage.ErrDamaged) {
+				t.Fatalf("Start returned %v, want ErrDamaged", err)
+			}
 		}
 	})
 }

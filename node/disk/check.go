@@ -1,6 +1,7 @@
 package disk
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"hash/crc32"
@@ -80,6 +81,12 @@ func openToRead(path string) (*bbolt.DB, error) {
 	return bbolt.Open(path, 0o600, &bbolt.Options{ReadOnly: true, Timeout: lockTimeout})
 }
 
+// The buckets of raft-boltdb. A file has both or none: see checkUsed.
+var logBucket, stableBucket = []byte("logs"), []byte("conf")
+
+// numberBytes is the size of a number in raft-boltdb, which panics if one is shorter.
+const numberBytes = 8
+
 // readDataFile reads everything in a data file, and runs bbolt's own check. A damaged file can make
 // readDataFile return an error or crash the process: see checkerName.
 func readDataFile(path string) error {
@@ -97,8 +104,14 @@ func readDataFile(path string) error {
 		for err := range tx.Check() {
 			return err
 		}
-		return tx.ForEach(func(_ []byte, b *bbolt.Bucket) error {
-			return b.ForEach(func(_, value []byte) error {
+		if name, _ := tx.Cursor().First(); name != nil && (tx.Bucket(logBucket) == nil || tx.Bucket(stableBucket) == nil) {
+			return errors.New("the log or the table of single values is missing")
+		}
+		return tx.ForEach(func(name []byte, b *bbolt.Bucket) error {
+			return b.ForEach(func(key, value []byte) error {
+				if bytes.Equal(name, logBucket) && len(key) != numberBytes {
+					return fmt.Errorf("the index of a log entry has %d bytes", len(key))
+				}
 				crc32.ChecksumIEEE(value) // only to read the value
 				return nil
 			})

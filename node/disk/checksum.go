@@ -5,15 +5,21 @@ import (
 	"fmt"
 	"hash/crc32"
 	"slices"
+	"sync/atomic"
 
 	"github.com/hashicorp/raft"
 )
 
 // checkedLog stores each log entry with a checksum, because bbolt has none. The checksum is at the
 // end of the entry's field Extensions. GetLog verifies the checksum and returns the entry without
-// it, so other capitals receive no checksum. If the stored field is empty, the entry has no
-// checksum, and is not verified.
-type checkedLog struct{ raft.LogStore }
+// it, so other capitals receive no checksum.
+//
+// Only the first release stored entries without a checksum, and it cannot open a later one's data. So such
+// entries are valid only at the beginning of a log. checkEntries reads the log in order, and so finds the others.
+type checkedLog struct {
+	raft.LogStore
+	firstChecked atomic.Uint64 // the lowest index at which GetLog has found a checksum, or 0
+}
 
 // checksumBytes is the size of a checksum.
 const checksumBytes = 4
@@ -50,14 +56,19 @@ func (c *checkedLog) GetLog(index uint64, l *raft.Log) error {
 	if err := c.LogStore.GetLog(index, l); err != nil {
 		return err
 	}
-	at := len(l.Extensions) - checksumBytes
+	at, firstChecked := len(l.Extensions)-checksumBytes, c.firstChecked.Load()
 	switch {
 	case l.Index != index:
 		return fmt.Errorf("%w: the log has entry %d in place of entry %d", ErrDamaged, l.Index, index)
-	case len(l.Extensions) == 0:
+	case len(l.Extensions) == 0 && (firstChecked == 0 || index < firstChecked):
 		return nil
+	case len(l.Extensions) == 0:
+		return fmt.Errorf("%w: entry %d has lost its checksum", ErrDamaged, index)
 	case at < 0 || binary.BigEndian.Uint32(l.Extensions[at:]) != checksum(l, l.Extensions[:at]):
 		return fmt.Errorf("%w: checksum mismatch in entry %d", ErrDamaged, index)
+	}
+	if firstChecked == 0 || index < firstChecked {
+		c.firstChecked.Store(index)
 	}
 	if l.Extensions = l.Extensions[:at]; at == 0 {
 		l.Extensions = nil

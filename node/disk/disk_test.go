@@ -257,7 +257,7 @@ func TestLostEntries(t *testing.T) {
 			t.Errorf("Open did not notice that entry %d is missing", lost)
 		}
 	}
-	log := &checkedLog{shiftedLog{raft.NewInmemStore()}}
+	log := &checkedLog{LogStore: shiftedLog{raft.NewInmemStore()}}
 	if err := log.StoreLog(&raft.Log{Index: 2}); err != nil {
 		t.Fatal(err)
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/parley-sim/parley/node/storage"
 )
 
-// This file looks for the two signs that a data file has forgotten a write: see storage.ForgottenKey.
+// This file looks for two signs that a data file has forgotten a write: see storage.ForgottenKey.
 
 // identityKey is the key, in the stable store, of the identity of the file that was last opened for writing.
 const identityKey = "parley/file"
@@ -56,11 +56,10 @@ func markIfHeaderIsInvalid(path string, options bbolt.Options) error {
 		return err
 	}
 	err = db.Update(func(tx *bbolt.Tx) error {
-		// These are the buckets of raft-boltdb. A file has both or none: see checkUsed.
-		if _, err := tx.CreateBucketIfNotExists([]byte("logs")); err != nil {
+		if _, err := tx.CreateBucketIfNotExists(logBucket); err != nil {
 			return err
 		}
-		stable, err := tx.CreateBucketIfNotExists([]byte("conf"))
+		stable, err := tx.CreateBucketIfNotExists(stableBucket)
 		if err != nil {
 			return err
 		}

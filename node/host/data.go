@@ -99,6 +99,11 @@ func (h *Host) ownData() {
 // what to do.
 func openStores(folder string, logger *zap.Logger) (storage.Stores, error) {
 	stores, err := disk.OpenWithout(folder, logger, record.ForeignSnapshot)
+	return stores, withDamageAdvice(err, folder)
+}
+
+// withDamageAdvice adds what to do, if an error says that the data in a folder is damaged.
+func withDamageAdvice(err error, folder string) error {
 	if errors.Is(err, disk.ErrDamaged) {
 		err = fmt.Errorf("%w. Rename %s and keep it. Then start this node again to fetch the record from the others. "+
 			"If no more than half of the nodes still have their data, continue from their record: "+
@@ -106,5 +111,5 @@ func openStores(folder string, logger *zap.Logger) (storage.Stores, error) {
 			"Restore a backup only if no node has its data, "+
 			`since backups lack the latest moves. See "parley restore --help"`, err, folder)
 	}
-	return stores, err
+	return err
 }

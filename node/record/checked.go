@@ -2,6 +2,7 @@ package record
 
 import (
 	"crypto/ed25519"
+	"fmt"
 	"slices"
 
 	"github.com/parley-sim/parley/node/storage"
@@ -10,7 +11,8 @@ import (
 
 // A node checks each signature once. It signs a note of the record that it has checked. At its next
 // start, it takes the signatures up to the end of that record as valid, and then compares: the result
-// must be the noted record, byte for byte. Otherwise it begins again, and checks all.
+// must be the noted record, byte for byte. Otherwise it begins again, and checks all. If the result
+// still lacks the noted record, the stores are damaged.
 //
 // An entry that stays out of the record changes nothing, whatever its signature. If a forged one
 // gets in, the comparison fails.
@@ -57,12 +59,18 @@ func readNote(note []byte, key ed25519.PrivateKey) (n checked, valid bool) {
 	return n, valid
 }
 
-// Resume is Load for a node's own stores, on a new FSM. It has the same result, but saves the
-// signatures that the note in the stores covers. key is that of [FSM.Note], or nil.
+// Resume is Load for a node's own stores, on a new FSM. It saves the signatures that the note in the
+// stores covers, and returns [storage.ErrDamaged] unless it reaches that record. key is that of [FSM.Note], or nil.
 func (f *FSM) Resume(stores storage.Stores, upTo uint64, key ed25519.PrivateKey) error {
 	f.hashesEach = true
 	reports := f.OnApply != nil || f.OnRestore != nil // nobody may see a move before the comparison
-	if note, valid := readNote(stores.Checked(), key); valid && !reports {
+	note, valid := readNote(stores.Checked(), key)
+	if !valid {
+		_, err := f.Load(stores, upTo)
+		return err
+	}
+	upTo = max(upTo, note.index) // the note can be stored although the write of the applied index has failed
+	if !reports {
 		o := f.forReading()
 		o.checked = note
 		read := NewFSM(o)
@@ -72,6 +80,10 @@ func (f *FSM) Resume(stores storage.Stores, upTo uint64, key ed25519.PrivateKey)
 		}
 	}
 	_, err := f.Load(stores, upTo)
+	if err == nil && !f.beginsWith(&note.record) {
+		return fmt.Errorf("%w: the log no longer gives the %d moves that this node has noted as recorded, up to entry %d",
+			storage.ErrDamaged, note.record.Length, note.index)
+	}
 	return err
 }
 

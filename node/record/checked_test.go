@@ -3,6 +3,7 @@ package record
 import (
 	"bytes"
 	"crypto/ed25519"
+	"errors"
 	"fmt"
 	"math"
 	"math/rand/v2"
@@ -180,7 +181,17 @@ func TestAStartGivesWhatAFullCheckGives(t *testing.T) {
 			stores, upTo := storesOf(t, log, r.IntN(len(log))*r.IntN(2), note), uint64(len(log)-r.IntN(4)/3)
 			got, want := NewFSM(Options{}), NewFSM(Options{})
 			err := got.Resume(stores, upTo, noteKey)
+			noted, isValid := readNote(note, noteKey)
+			if isValid {
+				upTo = max(upTo, noted.index)
+			}
 			_, wantErr := want.Load(stores, upTo)
+			if isValid && wantErr == nil && !want.beginsWith(&noted.record) {
+				if !errors.Is(err, storage.ErrDamaged) {
+					t.Fatalf("seed %d, round %d: got the error %v for a record that lacks the noted one", seed, round, err)
+				}
+				continue
+			}
 			sameRecord := reflect.DeepEqual(got.Moves().Entries(), want.Moves().Entries()) && got.Moves().Hash() == want.Moves().Hash()
 			sameState := got.state.Hash() == want.state.Hash() && got.applied == want.applied && got.Stopped() == want.Stopped()
 			if fmt.Sprint(err) != fmt.Sprint(wantErr) || !sameRecord || !sameState || !reflect.DeepEqual(got.Vouch(), want.Vouch()) {

@@ -59,7 +59,6 @@ func (f *FSM) checkApplied(stores storage.Stores, meta *raft.SnapshotMeta) error
 }
 
 func (f *FSM) skips(meta *raft.SnapshotMeta, move uint64) error {
-	return fmt.Errorf("the snapshot %s is damaged: its meta.json says that it ends at log index %d, but it ends at %d, "+
-		"and lacks the moves at index %d. Rename the data directory and keep it. "+
-		"Then start this node again to fetch the record from the others", meta.ID, meta.Index, f.AppliedIndex(), move)
+	return fmt.Errorf("%w: the meta.json of the snapshot %s says that it ends at log index %d, but it ends at %d, "+
+		"and lacks the moves at index %d", storage.ErrDamaged, meta.ID, meta.Index, f.AppliedIndex(), move)
 }

@@ -1,6 +1,10 @@
 package storage
 
-import "github.com/hashicorp/raft"
+import (
+	"errors"
+
+	"github.com/hashicorp/raft"
+)
 
 // CommitNote keeps the position of the latest log entry that is known to be committed. It is cheap enough to write
 // before each acknowledgement. It outlasts a crash of the process, but need not outlast a power loss.
@@ -20,12 +24,43 @@ func (s Stores) LastApplied() (uint64, error) {
 		return saved, err
 	}
 	index, raftTerm := s.Committed.Position()
-	var entry raft.Log
-	if index <= saved || s.Log.GetLog(index, &entry) != nil || entry.Term != raftTerm {
+	if index <= saved || !s.hasEntry(index, raftTerm) {
 		return saved, nil // a log that lacks the noted entry may have uncommitted ones before that index
 	}
 	return index, nil
 }
+
+// LostIndex returns a log index that is noted as committed, although neither the log nor a snapshot has that entry.
+// It is 0 if there is none. A note is written only when its entry is on the disk, so no power loss can cause this.
+func (s Stores) LostIndex() (uint64, error) {
+	saved, savedErr := s.number(appliedKey)
+	last, lastErr := s.Log.LastIndex()
+	snapshot, err := s.LatestSnapshot()
+	if err := errors.Join(savedErr, lastErr, err); err != nil {
+		return 0, err
+	}
+	var covered uint64
+	if snapshot != nil {
+		covered = snapshot.Index
+	}
+	if s.Committed != nil {
+		if index, raftTerm := s.Committed.Position(); index > covered && !s.hasEntry(index, raftTerm) {
+			return index, nil
+		}
+	}
+	if saved > max(last, covered) {
+		return saved, nil
+	}
+	return 0, nil
+}
+
+func (s Stores) hasEntry(index, raftTerm uint64) bool {
+	var entry raft.Log
+	return s.Log.GetLog(index, &entry) == nil && entry.Term == raftTerm
+}
+
+// ClearApplied deletes the index that [SafeStores.SaveApplied] has stored.
+func (s Stores) ClearApplied() error { return s.Stable.SetUint64([]byte(appliedKey), 0) }
 
 // NoteCommitted writes the CommitNote, if the stores have one.
 func (s *SafeStores) NoteCommitted(index, raftTerm uint64) {

@@ -1,7 +1,7 @@
 package storage
 
 // ForgottenKey is the key, in the stable store, of the sign that the stores may have forgotten a write.
-// Any value but the empty one sets the sign. Package disk sets it, and package node clears it.
+// Any value but the empty one sets the sign. Package node clears it.
 const ForgottenKey = "parley/forgotten"
 
 // Forgotten returns why the stores may have forgotten a write, or "" if there is no sign of that.
