@@ -59,3 +59,16 @@ func TestHealthWhileRaftIsStopped(t *testing.T) {
 		}
 	}
 }
+
+func TestANodeThatCannotWriteIsAliveButNotReady(t *testing.T) {
+	f := newFake(t, "kyiv")
+	f.stats.StorageError = "no space left on device"
+	_, probes := New(f, withDefaults(Options{}))
+	for path, want := range map[string]int{"/v1/health": http.StatusOK, "/v1/ready": http.StatusServiceUnavailable} {
+		w := httptest.NewRecorder()
+		probes.ServeHTTP(w, httptest.NewRequest("GET", path, nil))
+		if w.Code != want {
+			t.Errorf("GET %s: got %d %s, want the status %d", path, w.Code, w.Body, want)
+		}
+	}
+}

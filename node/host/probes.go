@@ -15,6 +15,7 @@ import (
 
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/identity"
+	"github.com/parley-sim/parley/node/storage"
 	"github.com/parley-sim/parley/node/support/textfile"
 )
 
@@ -67,13 +68,16 @@ func (h *Host) logProgress() (stop func()) {
 
 // metrics returns the metrics about the capital's files.
 func (h *Host) metrics(id *identity.Identity) prometheus.Gatherer {
-	registry := prometheus.NewRegistry()
+	registry, own := prometheus.NewRegistry(), prometheus.Labels{"capital": h.config.Capital}
 	gauge := func(name, help string, value func() int64) {
-		promauto.With(registry).NewGaugeFunc(prometheus.GaugeOpts{Name: name, Help: help, ConstLabels: prometheus.Labels{"capital": h.config.Capital}},
+		promauto.With(registry).NewGaugeFunc(prometheus.GaugeOpts{Name: name, Help: help, ConstLabels: own},
 			func() float64 { return float64(value()) })
 	}
 	gauge("parley_ca_end_timestamp_seconds", "When the certificate of this node's issuing CA expires, in Unix time.",
 		func() int64 { return id.Issuer().NotAfter.Unix() })
+	promauto.With(registry).NewCounterFunc(prometheus.CounterOpts{Name: "parley_storage_errors_total", ConstLabels: own,
+		Help: "Writes to the disk that have failed. One that hangs counts once every " + storage.HangTime.String() + "."},
+		func() float64 { return float64(h.node.StorageErrors()) })
 	if !h.options.Memory {
 		gauge("parley_data_bytes", "Size of the files in the data directory.",
 			func() int64 { return folderSize(h.config.DataFolder()) })

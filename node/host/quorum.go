@@ -29,7 +29,7 @@ func (n *Network) Hindrance(id string) Hindrance {
 		return NeedsUpgrade
 	case x.State == Forked:
 		return HasForked
-	case x.StorageError != "" && !n.keepsUp(&x): // the error is reported until the next move, even after a repair
+	case x.StorageError != "" && !n.keepsUp(&x): // after a repair, releases up to 0.22.0 report the error until the next move
 		return CannotStore
 	case n.lacksRecord(id):
 		return LacksRecord

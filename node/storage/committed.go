@@ -65,6 +65,8 @@ func (s Stores) ClearApplied() error { return s.Stable.SetUint64([]byte(appliedK
 // NoteCommitted writes the CommitNote, if the stores have one.
 func (s *SafeStores) NoteCommitted(index, raftTerm uint64) {
 	if s.committed != nil {
+		s.pending.begin()
+		defer s.pending.end()
 		s.committed.Raise(index, raftTerm)
 	}
 }

@@ -31,11 +31,15 @@ type SafeStores struct {
 	// KeepSnapshotEntry makes DeleteRange keep this entry: see AlignLog.
 	KeepSnapshotEntry bool
 
-	committed CommitNote              // can be nil
-	log       *zap.Logger             // for log messages
-	applied   func() uint64           // returns the index of the last applied log entry; nil if ProtectApplied was not called
-	saved     atomic.Uint64           // the index that SaveApplied has stored last, perhaps before a restart; 0 if there is none
-	failure   atomic.Pointer[Failure] // see LastFailure
+	committed CommitNote    // can be nil
+	log       *zap.Logger   // for log messages
+	applied   func() uint64 // returns the index of the last applied log entry; nil if ProtectApplied was not called
+	saved     atomic.Uint64 // the index that SaveApplied has stored last, perhaps before a restart; 0 if there is none
+
+	failure      atomic.Pointer[Failure] // see LastFailure
+	failed       atomic.Uint64           // see Errors
+	refusedBytes atomic.Int64            // see Probe
+	pending      pendingWrites           // see Hangs
 
 	mu      sync.Mutex     // protects crashed
 	crashed bool           // true after Crash: nothing is written any more
@@ -65,8 +69,15 @@ func (s *SafeStores) Crash() {
 	s.writes.Wait()
 }
 
-// write calls the function store, unless the capital has crashed.
+// write is writeUntimed for the log and the stable store, whose writes are short unless the disk hangs.
 func (s *SafeStores) write(store func() error) error {
+	s.pending.begin()
+	defer s.pending.end()
+	return s.writeUntimed(store)
+}
+
+// writeUntimed calls the function store, unless the capital has crashed.
+func (s *SafeStores) writeUntimed(store func() error) error {
 	s.mu.Lock()
 	if s.crashed {
 		s.mu.Unlock()
@@ -149,6 +160,8 @@ func (s *SafeStores) StoreLogs(entries []*raft.Log) error {
 	err := s.writeAfterTerm(func() error { return s.LogStore.StoreLogs(entries) })
 	if err == nil {
 		s.noteStored(entries)
+	} else {
+		s.noteRefused(entries)
 	}
 	return err
 }
@@ -213,7 +226,7 @@ func (s *SafeStores) DeleteRange(first, last uint64) error {
 // only after the sink was closed.
 func (s *SafeStores) Create(version raft.SnapshotVersion, index, raftTerm uint64, members raft.Configuration,
 	membersIndex uint64, transport raft.Transport) (sink raft.SnapshotSink, err error) {
-	err = s.write(func() error {
+	err = s.writeUntimed(func() error {
 		sink, err = s.SnapshotStore.Create(version, index, raftTerm, members, membersIndex, transport)
 		return err
 	})
@@ -237,7 +250,7 @@ func (s *safeSink) Write(b []byte) (int, error) {
 
 // Close completes the snapshot. After a crash, Close removes the snapshot instead.
 func (s *safeSink) Close() error {
-	if err := s.stores.write(s.SnapshotSink.Close); !errors.Is(err, ErrCrashed) {
+	if err := s.stores.writeUntimed(s.SnapshotSink.Close); !errors.Is(err, ErrCrashed) {
 		return err
 	}
 	return errors.Join(ErrCrashed, s.Cancel())

@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"os/signal"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -187,12 +188,10 @@ func TestAFullDiskIsNamed(t *testing.T) {
 	m.Eventually(0, "status", "Disk error on", "file too large")
 
 	limitFiles(unix.RLIM_INFINITY)
+	harness.WaitUntil(t, "the errors have ended without a move", func() bool {
+		return !slices.ContainsFunc(m.Status().Capitals, func(x host.Machine) bool { return x.StorageError != "" })
+	})
 	m.Want(0, "say again --as south")
-	for _, x := range m.Status().Capitals { // with two nodes, both have stored that move
-		if x.StorageError != "" {
-			t.Errorf("%s has stored a move, and still has the error %s", x.ID, x.StorageError)
-		}
-	}
 }
 
 func TestAPersonSeesTheLength(t *testing.T) {
