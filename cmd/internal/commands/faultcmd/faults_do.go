@@ -87,6 +87,11 @@ func crashOrRestart(ctx context.Context, e *console.Env, c *cli.Context, s *conn
 	if len(skipped) > 0 && !canDoPart {
 		return "", fmt.Errorf("%w.\nNothing was changed", errors.Join(skipped...))
 	}
+	if f.Kind == model.FaultRestart {
+		if err := s.HoldBackForgetful(c.Context, e, configs); err != nil {
+			return "", err
+		}
+	}
 	var changed, unchanged, frozen []string
 	for _, config := range configs {
 		isDown := !slices.ContainsFunc(st.Capitals, func(x host.Machine) bool { return x.ID == config.Capital && x.Answered() })
