@@ -104,18 +104,12 @@ func TestADroppedMoveIsReported(t *testing.T) {
 	m.Want(0, "say kept --as ash")
 	harness.AwaitApplied(t, m.Folder)
 	w.Down("talks")
-	for _, id := range []string{"birch", "cedar"} {
-		w.Check(os.CopyFS(w.Path(id), os.DirFS(w.Path("talks", id, "data"))))
-	}
+	putBack := keepData(t, m, "birch", "cedar")
 	w.Up("talks")
 	m.Want(0, "say precious --as ash")
 	harness.AwaitApplied(t, m.Folder)
 	w.Down("talks")
-	for _, id := range []string{"birch", "cedar"} {
-		old, err := os.ReadFile(w.Path(id, "raft.db"))
-		w.Check(err)
-		w.Check(os.WriteFile(w.Path("talks", id, "data", "raft.db"), old, 0o600)) // in place, because a node recognizes a copy
-	}
+	putBack()
 	w.Check(os.Rename(w.Path("talks", "ash"), w.Path("ash")))
 	w.Up("talks")
 	m.Want(0, "say after --as birch")
