@@ -22,6 +22,9 @@ type Prober interface {
 
 	// IsGone reports whether, before ctx ends, a capital has no Raft connection to this one, and its port refuses.
 	IsGone(ctx context.Context, capital string) bool
+
+	// CloseIdle closes the Raft connections that this capital has opened and does not use now.
+	CloseIdle()
 }
 
 const goneForm = "parley gone 1"
@@ -160,7 +163,22 @@ func (n *Node) replaceLeader(leader string) {
 		return
 	}
 	n.log.Info("starting an election, because a majority has confirmed that the process of " + leader + " is gone")
-	if err := n.timeoutNow(r, n.cfg.ID); err != nil {
+	if err := n.standIf(func() bool { return claim.holdsFor(r) }); err != nil {
 		n.log.Debug("could not start the election early", zap.Error(err))
 	}
+}
+
+// isOnRealPorts reports whether the node has real connections, and not those of a simulation.
+func (n *Node) isOnRealPorts() bool {
+	_, canProbe := n.cfg.Links.(Prober)
+	return canProbe
+}
+
+// standIf starts an election from inside the process, if that is still needed when Raft gets to it. The node must be on real ports.
+func (n *Node) standIf(isNeeded func() bool) error {
+	// An idle connection can lead to a process that has since restarted, and Raft asks for each vote only once.
+	n.cfg.Links.(Prober).CloseIdle()
+	ctx, cancel := context.WithTimeout(n.ctx, n.cfg.AttemptTimeout)
+	defer cancel()
+	return n.peers.StandIf(ctx, isNeeded)
 }

@@ -2,12 +2,17 @@ package node
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/parley-sim/parley/node/internal/peers"
 )
 
 // probingLinks lets a test say whose port a node finds closed.
@@ -16,8 +21,19 @@ type probingLinks struct {
 	isGone func(capital string) bool
 }
 
+func (probingLinks) CloseIdle()                                      {}
 func (probingLinks) OnHangUp(func(string))                           {}
 func (l probingLinks) IsGone(_ context.Context, capital string) bool { return l.isGone(capital) }
+
+// behindNAT is the transport of a node that cannot reach its own published address.
+type behindNAT struct{ peers.Transport }
+
+func (b behindNAT) TimeoutNow(id raft.ServerID, at raft.ServerAddress, req *raft.TimeoutNowRequest, resp *raft.TimeoutNowResponse) error {
+	if string(id) == string(req.ID) {
+		return errors.New("no route to the node's own address")
+	}
+	return b.Transport.TimeoutNow(id, at, req, resp)
+}
 
 // probingCluster returns a cluster that a leads. The witnesses find the port of every node closed. The older
 // nodes cannot probe, like those of release 0.21.0.
@@ -25,6 +41,7 @@ func probingCluster(t *testing.T, ids, witnesses, older []string) *cluster {
 	c := newCluster(t, ids...)
 	c.changeConfig = func(cfg *Config) {
 		if id := cfg.ID; !slices.Contains(older, id) {
+			cfg.Transport = behindNAT{cfg.Transport}
 			cfg.Links = probingLinks{cfg.Links, func(string) bool { return slices.Contains(witnesses, id) }}
 		}
 	}

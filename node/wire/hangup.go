@@ -2,11 +2,10 @@ package wire
 
 import (
 	"context"
-	"errors"
-	"syscall"
 	"time"
 
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/internal/system"
 )
 
 var _ node.Prober = (*Wire)(nil)
@@ -17,12 +16,15 @@ const probeEvery = 2 * time.Millisecond
 // OnHangUp implements node.Prober.
 func (w *Wire) OnHangUp(f func(capital string)) { w.hungUp.Store(&f) }
 
+// CloseIdle implements node.Prober.
+func (w *Wire) CloseIdle() { w.transport.CloseStreams() }
+
 // IsGone implements node.Prober. A refusal alone is not enough, because a firewall can refuse new connections
 // while an open one still carries heartbeats. Behind a simulated partition, no port can be seen.
 func (w *Wire) IsGone(ctx context.Context, capital string) bool {
 	for !w.faults.Blocks(capital) {
 		if w.countRaftConns(capital, 0) == 0 {
-			if err := w.Connect(ctx, capital); err == nil || errors.Is(err, syscall.ECONNREFUSED) {
+			if err := w.Connect(ctx, capital); err == nil || system.IsRefused(err) {
 				return err != nil
 			}
 		}

@@ -4,6 +4,7 @@ package peers
 
 import (
 	"context"
+	"errors"
 	"io"
 	"sync"
 	"time"
@@ -29,10 +30,16 @@ type Peers struct {
 	transport Transport
 	allows    func(message any) error // returns an error if this capital may neither send nor answer the message now
 
-	own chan raft.RPC // messages that this capital sends to its own Raft: see RaiseTerm
+	own chan ownMessage // see RaiseTerm and StandIf
 
 	mu    sync.Mutex             // protects known
 	known map[raft.ServerID]peer // by capital: what its answers have shown
+}
+
+// ownMessage is a message that this capital sends to its own Raft.
+type ownMessage struct {
+	raft.RPC
+	onlyIf func() bool // nil: always
 }
 
 // peer is what is known about a capital from its answers in one Raft term.
@@ -45,7 +52,7 @@ type peer struct {
 // New returns Peers for the capitals that a transport connects. allows returns an error for a
 // message of Raft that this capital may neither send nor answer now.
 func New(t Transport, allows func(message any) error) *Peers {
-	return &Peers{transport: t, allows: allows, own: make(chan raft.RPC), known: map[raft.ServerID]peer{}}
+	return &Peers{transport: t, allows: allows, own: make(chan ownMessage), known: map[raft.ServerID]peer{}}
 }
 
 // remember adds an answer of a capital to what is known about the capital.
@@ -127,13 +134,27 @@ func (p *Peers) Transport(filter bool) (t raft.Transport, stop func()) {
 // filter passes received messages on to Raft until quit is closed. It refuses messages that this
 // capital may not answer now.
 func (p *Peers) filter(allowed chan<- raft.RPC, quit <-chan struct{}) {
+	pass := func(rpc raft.RPC) bool {
+		select {
+		case allowed <- rpc:
+			return true
+		case <-quit:
+			rpc.Respond(nil, raft.ErrRaftShutdown)
+			return false
+		}
+	}
 	for {
 		select {
-		case rpc := <-p.own:
-			select {
-			case allowed <- rpc:
-			case <-quit:
-				rpc.Respond(nil, raft.ErrRaftShutdown)
+		case own := <-p.own:
+			if own.onlyIf != nil {
+				// Raft ignores this one, but takes it only when it has dealt with all earlier messages.
+				pass(raft.RPC{Command: heartbeatIn(0), RespChan: make(chan raft.RPCResponse, 1)})
+				if !own.onlyIf() {
+					own.Respond(nil, errTooLate)
+					continue
+				}
+			}
+			if !pass(own.RPC) {
 				return
 			}
 		case rpc := <-p.transport.Consumer():
@@ -147,15 +168,9 @@ func (p *Peers) filter(allowed chan<- raft.RPC, quit <-chan struct{}) {
 				continue
 			}
 			if snapshot, ok := rpc.Command.(*raft.InstallSnapshotRequest); ok {
-				select {
-				case allowed <- heartbeatBefore(snapshot):
-				case <-quit:
-				}
+				pass(heartbeatBefore(snapshot))
 			}
-			select {
-			case allowed <- rpc:
-			case <-quit:
-				rpc.Respond(nil, raft.ErrRaftShutdown)
+			if !pass(rpc) {
 				return
 			}
 		case <-quit:
@@ -167,10 +182,29 @@ func (p *Peers) filter(allowed chan<- raft.RPC, quit <-chan struct{}) {
 // RaiseTerm makes this capital's Raft go to a Raft term, unless it is there already. Raft has no call for that, so
 // it gets a heartbeat that names no leader. The transport must have a filter.
 func (p *Peers) RaiseTerm(ctx context.Context, raftTerm uint64) error {
+	return p.tellRaft(ctx, heartbeatIn(raftTerm), nil)
+}
+
+func heartbeatIn(raftTerm uint64) *raft.AppendEntriesRequest {
+	return &raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}, Term: raftTerm}
+}
+
+var errTooLate = errors.New("the election is no longer needed")
+
+// StandIf makes this capital's Raft stand for election without a pre-vote. That message has no Raft term, and would
+// depose any later leader, so isNeeded is asked when Raft is ready to take it. The transport must have a filter.
+func (p *Peers) StandIf(ctx context.Context, isNeeded func() bool) error {
+	stand := &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}}
+	if err := p.allows(stand); err != nil {
+		return err
+	}
+	return p.tellRaft(ctx, stand, isNeeded)
+}
+
+func (p *Peers) tellRaft(ctx context.Context, message any, onlyIf func() bool) error {
 	done := make(chan raft.RPCResponse, 1)
-	heartbeat := &raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}, Term: raftTerm}
 	select {
-	case p.own <- raft.RPC{Command: heartbeat, RespChan: done}:
+	case p.own <- ownMessage{raft.RPC{Command: message, RespChan: done}, onlyIf}:
 	case <-ctx.Done():
 		return ctx.Err()
 	}

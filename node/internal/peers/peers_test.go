@@ -2,7 +2,9 @@ package peers
 
 import (
 	"errors"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -134,4 +136,33 @@ func TestDisabledMethods(t *testing.T) {
 		t.Errorf("AppendEntriesPipeline returned %v, want ErrPipelineReplicationNotSupported", err)
 	}
 	transport.SetHeartbeatHandler(func(raft.RPC) {}) // fakeTransport panics if it receives the handler
+}
+
+// Raft is still busy with a vote when the capital wants to stand. After that vote, it must not stand.
+func TestStandingIsDecidedWhenRaftIsReady(t *testing.T) {
+	for _, hasVoted := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			p := New(newFakeTransport(), func(any) error { return nil })
+			transport, stop := p.Transport(true)
+			defer stop()
+			var isLate atomic.Bool
+			hasStood := false
+			result := make(chan error)
+			go func() { result <- p.StandIf(t.Context(), func() bool { return !isLate.Load() }) }()
+			synctest.Wait()
+			isLate.Store(hasVoted)
+			for {
+				select {
+				case rpc := <-transport.Consumer():
+					_, hasStood = rpc.Command.(*raft.TimeoutNowRequest)
+					rpc.Respond(nil, nil)
+				case err := <-result:
+					if hasStood == hasVoted || errors.Is(err, errTooLate) != hasVoted {
+						t.Errorf("has voted: %t; has stood: %t, with the error %v", hasVoted, hasStood, err)
+					}
+					return
+				}
+			}
+		})
+	}
 }

@@ -13,6 +13,9 @@ func IsPortInUse(err error) bool {
 	return errors.Is(err, windows.WSAEADDRINUSE) || errors.Is(err, windows.WSAEACCES)
 }
 
+// IsRefused reports whether a connection has failed because nothing listens on the port.
+func IsRefused(err error) bool { return errors.Is(err, windows.WSAECONNREFUSED) }
+
 // OpenLog opens or creates a file to append to. The file can be renamed while it is open, which
 // os.OpenFile does not allow on Windows.
 func OpenLog(path string) (*os.File, error) {
