@@ -2,10 +2,13 @@ package sim
 
 import (
 	"bytes"
-	"encoding/json"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
+	"errors"
 	"fmt"
 	"strings"
 
+	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 )
@@ -31,10 +34,22 @@ func readHello(line []byte) (int, error) {
 		Type     string `json:"type"`
 		Protocol int    `json:"protocol"`
 	}
-	if err := json.Unmarshal(line, &h); err != nil || h.Type != "hello" || h.Protocol != protocol1 && h.Protocol != protocol2 {
-		return 0, fmt.Errorf(`the program's first line must be {"type": "hello", "protocol": 2}, or the same with 1, but it is %#q`, clipped(string(line), quotedLength))
+	err := textfile.Unmarshal(line, &h)
+	if err != nil || h.Type != "hello" || h.Protocol != protocol1 && h.Protocol != protocol2 {
+		return 0, fmt.Errorf(`the program's first line must be {"type": "hello", "protocol": 2}, or the same with 1, but it is %#q%s`,
+			clipped(string(line), quotedLength), whyUnread(line, err))
 	}
 	return h.Protocol, nil
+}
+
+// whyUnread returns the mistake in a JSON object, whose place the quoted start of the line may not show. For any other
+// line, it returns "".
+func whyUnread(line []byte, err error) string {
+	mistake, ok := errors.AsType[*textfile.Error](err)
+	if !ok || !bytes.HasPrefix(line, []byte("{")) {
+		return ""
+	}
+	return " (" + clipped(mistake.Text, messageLength) + ")"
 }
 
 // How many characters of a program's text, and of a message that quotes it, go into a report.
@@ -55,17 +70,17 @@ func clipped(s string, most int) string {
 // read parses a program's answer to a view, such as {"moves": [], "wake": "6h"}.
 func (p *program) read(line []byte) (*programReply, error) {
 	var a struct {
-		Moves []json.RawMessage `json:"moves"`
-		Wake  string            `json:"wake"`
+		Moves []jsontext.Value `json:"moves"`
+		Wake  string           `json:"wake"`
 	}
-	d := json.NewDecoder(bytes.NewReader(line))
+	err := textfile.Unmarshal(line, &a)
 	// Other keys are ignored only beside "moves": {"error": "rate limit"} must not count as silence.
-	if p.protocol == protocol1 || json.Unmarshal(line, &a) != nil || a.Moves == nil {
-		d.DisallowUnknownFields()
+	if err == nil && (p.protocol == protocol1 || a.Moves == nil) {
+		err = textfile.Unmarshal(line, &a, json.RejectUnknownMembers(true))
 	}
-	if err := d.Decode(&a); err != nil || d.InputOffset() < int64(len(bytes.TrimRight(line, " \t\r\n"))) {
-		return nil, fmt.Errorf(`expected {"moves": [...]} or {"moves": [...], "wake": "6h"}, got %#q`,
-			clipped(string(line), quotedLength))
+	if err != nil {
+		return nil, fmt.Errorf(`expected {"moves": [...]} or {"moves": [...], "wake": "6h"}, got %#q%s`,
+			clipped(string(line), quotedLength), whyUnread(line, err))
 	}
 	if len(a.Moves) > maxProgramMoves {
 		return nil, fmt.Errorf("it has %d moves, but at most %d are allowed", len(a.Moves), maxProgramMoves)

@@ -6,8 +6,8 @@
 package host
 
 import (
-	"bytes"
 	"encoding/json"
+	jsonv2 "encoding/json/v2"
 	"errors"
 	"fmt"
 	"net"
@@ -215,18 +215,12 @@ func readJSON(file string, v any) error {
 		return err
 	}
 	if b, err = textfile.JSON(b); err == nil {
-		d := json.NewDecoder(bytes.NewReader(b))
-		d.DisallowUnknownFields()
-		err = d.Decode(v)
+		err = textfile.Unmarshal(b, v, jsonv2.RejectUnknownMembers(true))
 	}
-	var wrongType *json.UnmarshalTypeError
-	switch {
-	case err == nil:
-		return nil
-	case errors.As(err, &wrongType) && wrongType.Field != "":
-		err = fmt.Errorf("the value of %q must not be a JSON %s", wrongType.Field, wrongType.Value)
+	if err != nil {
+		return fmt.Errorf("%s: %w", file, err)
 	}
-	return fmt.Errorf("%s: %w", file, err)
+	return nil
 }
 
 // writeJSON writes v as JSON to a file. After a crash, the file has either the old or the new

@@ -20,6 +20,16 @@ func TestTextAfterJSON(t *testing.T) {
 	}
 }
 
+func TestAKeyGivenTwice(t *testing.T) {
+	file := filepath.Join(t.TempDir(), ConfigFile)
+	if err := os.WriteFile(file, []byte("{\"API\": {\"listen\": \":1\",\n\"Listen\": \":2\"}}"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := LoadConfig(file); err == nil || !strings.Contains(err.Error(), `line 2: "API.Listen" is given twice`) {
+		t.Errorf("got %v, want the place of the second key", err)
+	}
+}
+
 func TestOneAddressForBoth(t *testing.T) {
 	c := &Config{Format: ConfigFormat, Raft: Endpoint{Listen: "localhost:7400"}, API: Endpoint{Listen: "localhost:7400"}}
 	if err := c.validate(); err == nil || !strings.Contains(err.Error(), "must be different addresses") {

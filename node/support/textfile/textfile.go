@@ -3,6 +3,7 @@
 // This package serves the parley command. To read a scenario, use [github.com/parley-sim/parley/scenarios].
 //
 // [Decode] reads a whole file, [JSON] a whole JSON file, and [NewReader] a stream of lines. [Replace] writes one.
+// [Unmarshal] decodes JSON input, from a file or not.
 // The package knows nothing of what the text says. It is public only because node, scenarios and sim
 // all need it.
 package textfile

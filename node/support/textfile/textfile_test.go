@@ -128,6 +128,7 @@ func TestJSON(t *testing.T) {
 		`{"a": "c:\users"}`:        "a backslash",
 		`{"a": 0,6}`:               "numbers cannot contain commas",
 		"{\"a\": 1,\n}":            "line 2: invalid JSON: remove the trailing comma",
+		`{"a": [1, ]}`:             "remove the trailing comma",
 		`{“a”: 1}`:                 "straight double quotes",
 		`{"a": 1} x`:               "unexpected text after",
 		`{"a": 1`:                  "unexpected end of JSON",

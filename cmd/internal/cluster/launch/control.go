@@ -15,6 +15,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/web/live"
 	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/support/child"
+	"github.com/parley-sim/parley/node/support/textfile"
 )
 
 // ControlWarning follows the address of a page with controls.
@@ -141,7 +142,7 @@ func readCommand(w http.ResponseWriter, r *http.Request) (q pageCommand, status 
 			fmt.Errorf("the request is larger than %d KiB; shorten the text, or use a terminal", maxRequest>>10)
 	}
 	if err == nil {
-		err = json.Unmarshal(body, &q)
+		err = textfile.Unmarshal(body, &q)
 	}
 	if err != nil {
 		return q, http.StatusBadRequest, fmt.Errorf("the request cannot be read (%w); reload the page", err)

@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"time"
@@ -16,6 +17,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/teaching/class/web"
 	"github.com/parley-sim/parley/cmd/internal/web/live"
 	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/support/textfile"
 )
 
 // Limits and settings of the two servers that the method listen starts.
@@ -190,7 +192,10 @@ func (c *Class) carryOut(w http.ResponseWriter, r *http.Request, do requestFunc)
 		return
 	}
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(bodyTime))
-	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, bodyBytes)).Decode(q)
+	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, bodyBytes))
+	if err == nil {
+		err = textfile.Unmarshal(body, q)
+	}
 	if err != nil {
 		err = refusef(400, "Invalid request: %v.", err)
 	} else {
