@@ -66,7 +66,8 @@ Reading a backup requires no keys and no running nodes.
 
 --keep saves the moves, including unrecorded ones, and the injected faults.
 It then runs the saved scenario to check that every plan ends the same way.
-The cluster does not have to be running.
+The cluster does not have to be running. A stored move counts as recorded
+only if it is known to be committed.
 
 --follow runs until you press Ctrl-C. If its node stops or loses the leader,
 it switches to another node, and warns you if none has a leader.

@@ -1,6 +1,7 @@
 package clustercmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -28,6 +29,7 @@ import (
 // typedSource is what parley record --keep reads.
 type typedSource struct {
 	record []terms.Entry
+	unsure []terms.Entry // stored after the record, but not known to be committed
 	notes  []notes.Note
 	plans  []model.Plan // of the conference's file
 	gap    error        // why notes may be missing
@@ -69,11 +71,11 @@ func keepRecord(e *console.Env, c *cli.Context) error {
 }
 
 func keepCluster(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) error {
-	record, err := longestRecord(ctx, s)
+	record, unsure, err := committedRecord(ctx, s)
 	if err != nil {
 		return err
 	}
-	from := &typedSource{record: record, gap: errors.New("no command log was found " +
+	from := &typedSource{record: record, unsure: unsure, gap: errors.New("no command log was found " +
 		"(it requires the whole cluster's directory, with faults enabled)")}
 	if folder := connect.NotesFolder(s.Config); folder != "" {
 		from.notes, from.gap = notes.Read(folder)
@@ -84,8 +86,9 @@ func keepCluster(ctx context.Context, e *console.Env, c *cli.Context, s *connect
 	return keepTyped(e, c, from)
 }
 
-// longestRecord needs no quorum. Without a leader, a node that is down can have more than those that run.
-func longestRecord(ctx context.Context, s *connect.Session) (record []terms.Entry, err error) {
+// committedRecord needs no quorum. Without a leader, a node that is down can have more than those that run.
+// It also returns the later entries on such a node's disk that are not known to be committed.
+func committedRecord(ctx context.Context, s *connect.Session) (record, unsure []terms.Entry, err error) {
 	ahead, reader := s.FurthestNode(ctx)
 	if ahead.Sequence > 0 {
 		s.Reader = reader
@@ -95,26 +98,17 @@ func longestRecord(ctx context.Context, s *connect.Session) (record []terms.Entr
 		})
 	}
 	if err != nil || ahead.Leader != "" {
-		return record, err
+		return record, nil, err
 	}
-	folders := console.NamesOf(s.Configs, (*host.Config).Folder)
-	runs := func(x *host.Config) bool { return connect.PIDOf(s.Configs, x.Capital) != 0 }
-	if s.Given != "" && !slices.ContainsFunc(s.Configs, runs) { // then Raft's terms decide between their logs
-		folders = []string{s.Given}
-	}
-	unread := errors.New("no node is responding")
-	for _, folder := range folders {
-		stored, err := host.Restore(nil, folder, host.RestoreOptions{DryRun: true})
-		if stored.Record == nil {
-			unread = err
-		} else if stored.Info.Sequence > uint64(len(record)) {
-			record = stored.Record.Entries()
-		}
+	stored, committed, unread := s.StoredMoves()
+	if committed > len(record) {
+		record = stored[:committed]
 	}
 	if len(record) == 0 {
-		return nil, fmt.Errorf("record: cannot save a scenario: %v", unread)
+		return nil, nil, fmt.Errorf("record: cannot save a scenario: %v",
+			cmp.Or(unread, errors.New("no node is responding, and no stored move is known to be committed")))
 	}
-	return record, nil
+	return record, stored[min(len(record), len(stored)):], nil
 }
 
 func keepTyped(e *console.Env, c *cli.Context, from *typedSource) error {
@@ -189,6 +183,15 @@ func playTyped(e *console.Env, c *cli.Context, name string, typed *keep.Typed) (
 func lacksOf(from *typedSource, typed *keep.Typed, played *sim.Report) (all []string) {
 	if from.gap != nil {
 		all = append(all, fmt.Sprintf("Faults and unrecorded moves may be missing: %v.", from.gap))
+	}
+	var unsure []string
+	for _, x := range from.unsure {
+		if x.Move.Verb != terms.VerbClock && !x.Move.Verb.HasNoCapital() {
+			unsure = append(unsure, typed.Noun(&x.Move))
+		}
+	}
+	if len(unsure) > 0 {
+		all = append(all, "Not saved as recorded (on a node's disk, but not known to be committed): "+console.And(unsure)+".")
 	}
 	if n := typed.Lost - played.Moves.Unknown; n > 0 {
 		all = append(all, fmt.Sprintf("Running the saved scenario commits %s that the cluster never committed.",

@@ -3,14 +3,19 @@
 package cluster
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/hashicorp/raft"
+	"go.uber.org/zap"
+
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cluster/notes"
 	"github.com/parley-sim/parley/cmd/internal/tests/e2e/harness"
+	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
@@ -30,6 +35,54 @@ func typistIn(t *testing.T, dir string) func(status int, command string, texts .
 		harness.WantText(t, flat, texts...)
 		return flat
 	}
+}
+
+func TestAMoveThatOnlyOneDiskHasIsNotKept(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m, earlier := upWith(t, "north south isle"), t.TempDir()
+	dataOf := func(id string) string { return filepath.Join(m.Folder, id, "data") }
+	stop := func() {
+		harness.AwaitApplied(t, m.Folder)
+		harness.RunParley(t, 0, "down", "--data", m.Folder)
+	}
+	m.Want(0, "propose truce --set buffer=20km --as south,isle")
+	stop()
+	ids := []string{"north", "south", "isle"}
+	for _, id := range ids {
+		mustSucceed(t, os.CopyFS(filepath.Join(earlier, id), os.DirFS(dataOf(id))))
+	}
+	harness.RunParley(t, 0, "up", "--detach", "--data", m.Folder)
+	m.Want(0, "consent truce --as north", "ADOPTED")
+	stop()
+
+	// All disks go back to the time before the consent, except that north's log has it.
+	from, err := disk.Inspect(dataOf("north"))
+	mustSucceed(t, err)
+	to, err := disk.Open(filepath.Join(earlier, "north"), zap.NewNop())
+	mustSucceed(t, err)
+	last, err := to.Log.LastIndex()
+	mustSucceed(t, err)
+	for entry := (raft.Log{}); from.Log.GetLog(last+1, &entry) == nil; last++ {
+		mustSucceed(t, to.Log.StoreLog(&entry))
+	}
+	mustSucceed(t, errors.Join(from.Close(), to.Close()))
+	goBack := func(id string) {
+		mustSucceed(t, errors.Join(os.RemoveAll(dataOf(id)), os.CopyFS(dataOf(id), os.DirFS(filepath.Join(earlier, id)))))
+	}
+	wantKept := func(outcome string, texts ...string) {
+		t.Helper()
+		file := filepath.Join(t.TempDir(), "kept.yaml")
+		m.Want(0, "record --keep "+file, texts...)
+		kept, err := os.ReadFile(file)
+		mustSucceed(t, err)
+		harness.WantText(t, string(kept), "outcome: "+outcome)
+	}
+	goBack("south")
+	goBack("isle")
+	wantKept("adopted") // north has noted that the consent is committed
+	goBack("north")
+	wantKept("open", "not known to be committed", "North's consent")
 }
 
 func TestTheLostVetoIsKept(t *testing.T) {
