@@ -57,8 +57,9 @@ type StartOptions struct {
 	// the command must end when its standard input ends.
 	Command func(c *Config) *exec.Cmd
 
-	Detached bool      // true: the capitals continue when this process ends, and Start accepts capitals that run already
-	Notices  io.Writer // receives a line for each new port of a capital
+	LeaveDown []string  // ids of the capitals that are not started
+	Detached  bool      // true: the capitals continue when this process ends, and Start accepts capitals that run already
+	Notices   io.Writer // receives a line for each new port of a capital
 }
 
 // Ready returns the beginning of the line that a capital's process writes when the capital is
@@ -89,11 +90,14 @@ type process struct {
 // s.Detached is true: then the capital continues.
 func (c *Conference) Start(ctx context.Context, s StartOptions) (*Processes, error) {
 	var idle []*Config
+	wanted := len(c.Configs)
 	for _, config := range c.Configs {
 		pid, err := config.RunningPID(ctx)
 		switch {
 		case err != nil:
 			return nil, err
+		case pid == 0 && slices.Contains(s.LeaveDown, config.Capital):
+			wanted--
 		case pid == 0:
 			idle = append(idle, config)
 		case !s.Detached:
@@ -114,7 +118,7 @@ func (c *Conference) Start(ctx context.Context, s StartOptions) (*Processes, err
 		case !slices.ContainsFunc(c.Configs, (*Config).WasFounded):
 			_ = p.Stop() // the first error is the cause
 			return nil, p.errs[0]
-		case len(failed) == len(c.Configs):
+		case len(failed) == wanted:
 			return nil, err
 		default:
 			return p, nil

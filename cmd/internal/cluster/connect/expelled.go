@@ -3,6 +3,7 @@ package connect
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/hashicorp/raft"
@@ -14,7 +15,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 )
 
-// This file finds the expulsions that the running nodes have missed, for parley status and parley restart.
+// This file finds the expulsions that the running nodes have missed, for parley status, restart and up.
 
 // MembersStatus is like [host.Client.Status], but also marks the nodes that do not know of their expulsion.
 // It has an expelled node's plans only if --at names that node. The notes stand before the plans.
@@ -55,6 +56,14 @@ func (s *Session) MembersStatus(ctx context.Context) (st *host.ConferenceStatus,
 func (s *Session) DownMembers(st *host.ConferenceStatus) []string {
 	missed, _ := s.missedExpulsions(st)
 	return console.Those(st.Network.Down, func(id string) bool { return missed[id] == "" })
+}
+
+// Removed returns the expelled capitals whose nodes Raft no longer needs. It also works if no node runs.
+func (s *Session) Removed(ctx context.Context) []string {
+	st := s.Status(ctx, nil, node.Local)
+	missed, _ := s.missedExpulsions(st)
+	removed := console.Those(st.Network.Expelled, func(id string) bool { return !slices.Contains(st.Network.Voters, id) })
+	return slices.AppendSeq(removed, maps.Keys(missed))
 }
 
 func isExpelled(st *host.ConferenceStatus, id string) bool {

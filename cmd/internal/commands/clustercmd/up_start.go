@@ -60,10 +60,17 @@ func rebuildLost(e *console.Env, c *host.Conference) error {
 	return nil
 }
 
-// start starts the nodes that are not running. With --dev, they run in this process.
+// start starts the nodes that are not running, except expelled ones. With --dev, they run in this process.
 func start(ctx context.Context, e *console.Env, c *cli.Context, conference *host.Conference, background bool) (capitals, error) {
 	if !c.Bool("dev") {
-		return conference.Start(ctx, launch.StartOptions(e, background, c.String("log-level")))
+		s, err := connect.SessionOf(conference)
+		if err != nil {
+			return nil, err
+		}
+		defer s.Close()
+		options := launch.StartOptions(e, background, c.String("log-level"))
+		options.LeaveDown = s.Removed(ctx)
+		return conference.Start(ctx, options)
 	}
 	if err := endFaults(ctx, e, conference); err != nil { // a node in this process stops if it is marked as crashed
 		return nil, err

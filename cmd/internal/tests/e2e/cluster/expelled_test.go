@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/parley-sim/parley/cmd/internal/tests/e2e/harness"
+	"github.com/parley-sim/parley/node/host"
 )
 
 func TestNoCommandChoosesAnExpelledNode(t *testing.T) {
@@ -46,4 +47,23 @@ func TestExpelAdvisesWhatIsLeftToDo(t *testing.T) {
 	if strings.Contains(last, "Once it is") {
 		t.Errorf("cedar is expelled already, but: %s", last)
 	}
+}
+
+func TestUpLeavesAnExpelledNodeDown(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	m := upWith(t, "ash birch cedar")
+	m.Want(0, "expel ash --change-voters --as all")
+	m.Eventually(0, "status", "2 of 2 voting nodes")
+	harness.AwaitApplied(t, m.Folder)
+	harness.RunParley(t, 0, "down", "--data", m.Folder)
+	for _, cluster := range []string{"stopped", "running"} {
+		harness.RunParley(t, 0, "up", "--detach", "--data", m.Folder)
+		config, err := host.LoadConfig(filepath.Join(m.Folder, "ash", host.ConfigFile))
+		mustSucceed(t, err)
+		if pid, err := config.PID(); pid != 0 || err != nil {
+			t.Fatalf("up on a %s cluster has started the expelled node: PID %d, error %v", cluster, pid, err)
+		}
+	}
+	m.Want(0, "say hello --as birch")
 }
