@@ -29,11 +29,19 @@ func (s *server) checkMember(rt route, r *request) error {
 	return nil
 }
 
+// checkAgain returns an error if a request that was allowed would now be refused.
+func (s *server) checkAgain(rt route, r *request) error {
+	if _, err := s.opt.Identify(r.Request); err != nil {
+		return err
+	}
+	return s.checkMember(rt, r)
+}
+
 // recheckInterval is the time between two checks of the certificate of an open stream.
 const recheckInterval = time.Second
 
 // endWithAccess ends the context of a request when its certificate would no longer be accepted: it
-// has expired, its authority is no longer trusted, or its capital was expelled. Call the returned
+// has expired or was replaced, its authority is no longer trusted, or its capital was expelled. Call the returned
 // function when the request has ended.
 func (s *server) endWithAccess(rt route, r *request) (stop func()) {
 	ctx, cancel := context.WithCancel(r.Context())
@@ -49,11 +57,7 @@ func (s *server) endWithAccess(rt route, r *request) (stop func()) {
 				return
 			case <-tick.C:
 			}
-			_, err := s.opt.Identify(opened.Request)
-			if err == nil {
-				err = s.checkMember(rt, &opened)
-			}
-			if err != nil {
+			if err := s.checkAgain(rt, &opened); err != nil {
 				s.opt.Logger.Info("closed a stream because its certificate is no longer accepted",
 					zap.String("client", opened.client), zap.Error(err))
 				cancel()

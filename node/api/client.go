@@ -88,6 +88,15 @@ func (c *Client) begin(ctx context.Context, method, url string, header http.Head
 		q.Header.Set("Content-Type", "application/json")
 	}
 	answer, err := c.http.Do(q)
+	if err == nil && answer.StatusCode == http.StatusForbidden && answer.Close {
+		// The node has refused the certificate of this connection, which may be older than the client's files.
+		_ = answer.Body.Close()
+		c.http.CloseIdleConnections()
+		if q = q.Clone(ctx); q.GetBody != nil {
+			q.Body, _ = q.GetBody() // the body is in memory
+		}
+		answer, err = c.http.Do(q)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("api: %w", err)
 	}
@@ -319,10 +328,6 @@ func (c *Client) submit(ctx context.Context, move terms.Move, tried bool, header
 	traced := httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{WroteHeaders: func() { sent.Store(true) }})
 	target := c.bases[0] + withQuery(ctx, "/v1/moves")
 	answer, err := fetchWith[MoveAnswer](traced, c, http.MethodPost, target, header, request)
-	if refusal, ok := errors.AsType[*Problem](err); ok && refusal.Code == CodeNotYours {
-		// The connection may be older than the client's certificate. Then the capital has closed it.
-		answer, err = fetchWith[MoveAnswer](traced, c, http.MethodPost, target, header, request)
-	}
 	var p *Problem
 	switch {
 	case err == nil && (answer.Outcome == node.Recorded || answer.Outcome == node.Refused):

@@ -77,6 +77,7 @@ func (s *server) handle(rt route, w *response, r *request) (err error) {
 	}
 	if rt.access != anyone {
 		if certificateErr != nil {
+			w.Header().Set("Connection", "close") // the client may have new files, and use them for its next connection
 			return problem(http.StatusForbidden, CodeUnknownClient,
 				"certificate rejected: %s. %s requires a valid certificate for one of this cluster's capitals",
 				fault.Why(certificateErr), rt.path)
@@ -85,7 +86,7 @@ func (s *server) handle(rt route, w *response, r *request) (err error) {
 			return err
 		}
 		if rt.method != http.MethodPost { // what was carried out is answered
-			w.mayWrite = func() error { return s.checkMember(rt, r) }
+			w.mayWrite = func() error { return s.checkAgain(rt, r) }
 		}
 	}
 	if rt.streams {
@@ -98,7 +99,7 @@ func (s *server) handle(rt route, w *response, r *request) (err error) {
 	}
 	takesMove := rt.path == "/v1/moves" || rt.path == "/v1/waiting"
 	if takesMove && s.opt.IsOwnCertificate != nil && !s.opt.IsOwnCertificate(r.TLS) {
-		w.Header().Set("Connection", "close") // the client may have the new files, and use them for its next connection
+		w.Header().Set("Connection", "close")
 		return problem(http.StatusForbidden, CodeNotYours,
 			"%s's node takes moves only with the certificate in its own directory, and yours is another one. "+
 				"If the certificate was replaced, copy the new capital.key and capital.crt to the node and to its clients", r.client)
@@ -148,8 +149,8 @@ type response struct {
 	timeout time.Duration            // the time limit of one write
 	status  int                      // HTTP status of the answer; 0 until the answer begins
 
-	// mayWrite, if set, is asked before each write. The state may have gone past the client's
-	// expulsion since the request was allowed.
+	// mayWrite, if set, is asked before each write. The client may have been expelled, or its
+	// certificate replaced, since the request was allowed.
 	mayWrite func() error
 }
 

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 )
 
 // The names of the files with a capital's keys and certificate. They are in the capital's folder,
@@ -60,6 +61,12 @@ func (c *Capital) Renew(a *Authority, hosts []string, v Validity) error {
 	key, err := newTLSKey()
 	if err != nil {
 		return err
+	}
+	if c.Certificate != nil { // nodes tell the newer certificate by its start, which has only whole seconds
+		next := c.Certificate.NotBefore.Add(time.Second)
+		if next.After(v.From) && next.Before(time.Now()) && next.Before(v.Until) {
+			v.From = next
+		}
 	}
 	cert, err := a.issue(c.ID, hosts, key.Signer().Public(), v)
 	if err != nil {

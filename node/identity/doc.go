@@ -24,7 +24,7 @@
 //
 // If the files in a capital's folder change, connections that begin afterwards use the new
 // files. If the new files cannot be used, the old keys and certificates stay in use. [RenewFolder]
-// makes a new key and certificate for TLS. A new signing key must also be recorded, with a move,
+// makes a new key and certificate for TLS, and [Identity.CheckLatest] then refuses the old one. A new signing key must also be recorded, with a move,
 // because the other capitals take the public key from the record.
 //
 // To replace the authority, add the new authority to ca.crt, then renew the certificates, and then

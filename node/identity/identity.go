@@ -24,6 +24,7 @@ type Identity struct {
 	loaded  atomic.Pointer[Capital] // the keys and certificates in use
 
 	accepted acceptances // see verify
+	latest   latest      // see CheckLatest
 
 	mu      sync.Mutex  // protects the fields below
 	isOwn   func() bool // see ReloadOnlyIf; nil: always
@@ -100,9 +101,9 @@ func (i *Identity) current() *Capital {
 	return i.loaded.Load()
 }
 
-// checkFiles lets a handshake use the files as they are now, so that nobody has to guess when a node
+// CheckFiles lets a handshake or a read use the files as they are now, so that nobody has to guess when a node
 // has noticed a change.
-func (i *Identity) checkFiles() {
+func (i *Identity) CheckFiles() {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	_ = i.reload() // i.changed has received the error
@@ -158,7 +159,7 @@ func (i *Identity) Server(protocols ...string) *tls.Config {
 		// and returns errors that say what is wrong.
 		ClientAuth: tls.RequestClientCert,
 		GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) {
-			i.checkFiles()
+			i.CheckFiles()
 			return i.current().tlsCertificate(), nil
 		},
 		VerifyConnection: func(state tls.ConnectionState) error {
@@ -184,7 +185,7 @@ func (i *Identity) Client(id string, protocols ...string) *tls.Config {
 			return i.current().tlsCertificate(), nil
 		},
 		VerifyConnection: func(state tls.ConnectionState) error {
-			i.checkFiles()
+			i.CheckFiles()
 			capital, err := i.VerifyServer(state)
 			if err == nil && id != "" && capital != id {
 				return fmt.Errorf("%w: %s was expected at this address, but %s responded; check the address of %s",

@@ -3,17 +3,22 @@ package wire
 import (
 	"context"
 	"crypto/tls"
+	"crypto/x509"
+	"errors"
 	"net"
 	"slices"
+
+	"github.com/parley-sim/parley/node/identity"
 )
 
 // conn is a verified connection with another capital.
 type conn struct {
 	*tls.Conn
 	wire    *Wire
-	peer    string // id of the capital in the other side's certificate
-	history string // id of the history of the peer's record when the connection began; "" if it had none yet
-	dialed  bool   // true if this capital opened the connection
+	peer    string            // id of the capital in the other side's certificate
+	history string            // id of the history of the peer's record when the connection began; "" if it had none yet
+	own     *x509.Certificate // this capital's certificate when the connection began
+	dialed  bool              // true if this capital opened the connection
 
 	greeting hello // what the peer has said about itself; set only if dialed is true
 
@@ -24,7 +29,7 @@ type conn struct {
 // addConn adds a verified connection. If the peer has opened too many connections, addConn closes
 // the oldest of them. If the wire is closed, addConn closes the new connection and returns nil.
 func (w *Wire) addConn(t *tls.Conn, peer, history string, dialed bool) *conn {
-	c := &conn{Conn: t, wire: w, peer: peer, history: history, dialed: dialed}
+	c := &conn{Conn: t, wire: w, peer: peer, history: history, dialed: dialed, own: w.opts.Identity.Certificate()}
 	c.ctx, c.end = context.WithCancel(w.ctx)
 	w.mu.Lock()
 	if w.ctx.Err() != nil {
@@ -57,8 +62,26 @@ func (c *conn) verify() error {
 	if c.dialed {
 		verify = c.wire.opts.Identity.VerifyServer
 	}
-	_, err := verify(c.ConnectionState())
-	return err
+	if _, err := verify(c.ConnectionState()); err != nil {
+		return err
+	}
+	if !c.own.Equal(c.wire.opts.Identity.Certificate()) { // a new connection shows the new one to the peer
+		return errors.New("this node has a new certificate")
+	}
+	return c.wire.opts.Identity.CheckLatest(c.peer, c.ConnectionState())
+}
+
+// refusingReplaced makes a handshake also refuse a certificate that has been replaced.
+func (w *Wire) refusingReplaced(config *tls.Config) *tls.Config {
+	verify := config.VerifyConnection
+	config.VerifyConnection = func(state tls.ConnectionState) error {
+		if err := verify(state); err != nil {
+			return err
+		}
+		_, peer, _ := identity.PeerOf(state) // verify has read the names
+		return w.opts.Identity.CheckLatest(peer, state)
+	}
+	return config
 }
 
 // Close closes the connection. A second Close does no harm.

@@ -161,7 +161,7 @@ func (w *Wire) receive(raw net.Conn) {
 // capital that the other side claimed to be, or "".
 func (w *Wire) acceptHandshake(raw net.Conn) (t *tls.Conn, peer, history string, err error) {
 	_ = raw.SetDeadline(time.Now().Add(w.opts.limits.handshakeTime))
-	t = tls.Server(raw, w.opts.Identity.Server(raftProtocol, callProtocol))
+	t = tls.Server(raw, w.refusingReplaced(w.opts.Identity.Server(raftProtocol, callProtocol)))
 	err = t.HandshakeContext(w.ctx)
 	state := t.ConnectionState()
 	_, peer, nameErr := identity.PeerOf(state)
@@ -197,7 +197,7 @@ func (w *Wire) dial(ctx context.Context, to, address, protocol string) (*conn, e
 	}
 	stop := context.AfterFunc(ctx, func() { _ = raw.SetDeadline(time.Unix(1, 0)) }) // ends all reads and writes
 	defer stop()
-	t := tls.Client(raw, w.opts.Identity.Client(to, protocol))
+	t := tls.Client(raw, w.refusingReplaced(w.opts.Identity.Client(to, protocol)))
 	h, err := w.connectHandshake(ctx, t, to)
 	if err == nil && !stop() {
 		err = context.Cause(ctx)

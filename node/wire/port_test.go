@@ -281,6 +281,39 @@ func TestReverify(t *testing.T) {
 	}
 }
 
+func TestAReplacedCertificateCannotCall(t *testing.T) {
+	c := newConference(t, "moscow")
+	c.wires["moscow"].Handle(echo)
+	capital, err := identity.NewCapital(c.authority, "kyiv", nil, identity.ValidFor(time.Hour))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var wires []*Wire // with the old certificate, and with the new one
+	for range 2 {
+		folder := filepath.Join(t.TempDir(), "kyiv")
+		saved := errors.Join(capital.Renew(c.authority, nil, identity.ValidFor(time.Hour)), capital.Save(folder))
+		id, err := identity.Open(folder, nil)
+		if err := errors.Join(saved, err); err != nil {
+			t.Fatal(err)
+		}
+		c.change = func(o *Options) { o.Identity, o.Listen = id, "127.0.0.1:0" }
+		c.open("kyiv")
+		if err := callError(c, "kyiv", "moscow"); err != nil {
+			t.Fatal(err)
+		}
+		wires = append(wires, c.wires["kyiv"])
+	}
+	c.wires["moscow"].Reverify()
+	for range 2 { // with the open connection, and with a new one
+		if _, err := wires[0].Call(t.Context(), "moscow", []byte("x")); err == nil {
+			t.Error("the old certificate can still call")
+		}
+	}
+	if err := callError(c, "kyiv", "moscow"); err != nil {
+		t.Errorf("the new certificate: %v", err)
+	}
+}
+
 func callError(c *conference, from, to string) error {
 	_, err := c.wires[from].Call(c.t.Context(), to, []byte("x"))
 	return err

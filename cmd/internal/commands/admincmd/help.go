@@ -183,9 +183,8 @@ Examples:
   parley rotate authority --ca new-ca
 
 "certificate" issues a new certificate from the cluster's CA. The node picks
-it up within a second, and then takes moves only with the new one, so copy
-capital.key and capital.crt to your clients. The old one stays valid for
-reading until it expires or you replace the CA.
+it up and refuses the old one, so copy capital.key and capital.crt to your
+clients. The other nodes refuse the old one once they have seen the new one.
 
 "key" records a new signing key, in a move signed with the old one. Earlier
 keys stay in signing.key, so that older backups can still be restored.

@@ -67,9 +67,8 @@ func rotateCertificate(e *console.Env, c *cli.Context) error {
 	if err != nil {
 		return console.Usagef("%v", err)
 	}
-	defer e.PrintErr("parley: the node takes moves only with the certificate in its own directory, "+
-		"so copy the new capital.key and capital.crt to the capital's clients.\n"+
-		"For reading, the old certificate stays valid until it expires. %s", movecmd.ShutOutAdvice(s))
+	defer e.PrintErr("parley: copy the new capital.key and capital.crt to the capital's node and clients. " +
+		"Each node refuses the old certificate once it has seen the new one.")
 	until := capital.Certificate.NotAfter.UTC()
 	return e.Output(c, map[string]any{"capital": capital.ID, "serial": capital.Certificate.SerialNumber.Text(16),
 		"until": until.Format(time.RFC3339)},

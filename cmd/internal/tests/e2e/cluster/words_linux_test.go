@@ -47,8 +47,8 @@ func TestAdviceFollowsFromTheCause(t *testing.T) {
 	m.Want(0, "admit new-delhi --as birch,cedar", "New Delhi is admitted")
 	m.Want(0, "expel new-delhi --as everyone", "New Delhi is expelled")
 	harness.AwaitApplied(t, m.Folder)
-	m.Want(0, admit, "old certificate valid again", "parley rotate authority")
-	m.Want(0, "rotate certificate --as cedar --valid 2s", "old certificate stays valid", "parley rotate authority")
+	m.Want(0, admit, "old certificate valid again", "parley rotate certificate")
+	m.Want(0, "rotate certificate --as cedar --valid 2s", "refuses the old certificate")
 	wantAdvice(0, "log", "The certificate for cedar has expired")
 	wantAdvice(0, "status", "parley rotate certificate --as cedar")
 }
