@@ -67,6 +67,7 @@ func TestARestoreGivesAnExpelledCapitalNoRecord(t *testing.T) {
 	harness.RunParley(t, 0, "up", "--data", m.Folder, "--detach")
 	m.Want(0, "say more --as isle")
 	m.Want(0, "record", "secret", "more")
+	inOwnProcess(m, 0, "restart", "north")
 	m.Eventually(0, "status", "north - expelled")
 	if _, own := (harness.LocalCluster{T: t, Folder: filepath.Join(m.Folder, "north")}).Try("record", "--local"); strings.Contains(own, "secret") {
 		t.Errorf("the expelled capital has a later move: %s", own)
