@@ -130,3 +130,23 @@ func TestAProgramSeesWhetherAnAgreementIsInForce(t *testing.T) {
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
 }
+
+func TestAnAmbiguousLineIsRefused(t *testing.T) {
+	if _, err := exec.LookPath("sh"); err != nil {
+		t.Skip("NOT RUN: there is no sh")
+	}
+	const hello, silence = `{"type": "hello", "protocol": 2}`, `{"moves": []}`
+	for _, c := range []struct{ usual, instead, want string }{
+		{silence, `{"MOVES": [], "note": 1}`, ""},
+		{silence, `{"moves": [{"veto": "truce"}], "Moves": []}`, `"Moves" is given twice`},
+		{silence, `{"moves": [{"consent": "truce", "consent": "other"}]}`, `"moves.0.consent" is given twice`},
+		{silence, `{"moves": [{"say": "cut \ud83d"}]}`, `in "moves.0.say"`},
+		{hello, `{"type": "hello", "protocol": 1, "Protocol": 2}`, `"Protocol" is given twice`},
+	} {
+		file := strings.NewReplacer(c.usual, c.instead, `echo "$answer"`, `printf "%s\n" "$answer"`).Replace(fmt.Sprintf(listenerTalks, "length"))
+		r := play(t, parseText(t, file), sim.Options{On: sim.Direct, Programs: true, Patience: sim.MaxPatience})
+		if got := r.Programs[0].Fault; !strings.Contains(got, c.want) || c.want == "" && got != "" {
+			t.Errorf("%s: got the fault %q, want %q", c.instead, got, c.want)
+		}
+	}
+}

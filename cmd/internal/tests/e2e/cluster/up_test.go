@@ -224,7 +224,6 @@ func TestFolderOfACapitalIsLost(t *testing.T) {
 	}
 	do("moscow   expelled", "", "up", "--detach")
 	do("2 capitals", "", "up", "--detach")
-	kill(t, configOf(c, "moscow"), syscall.SIGTERM)
 	if err := os.RemoveAll(moscow); err != nil {
 		t.Fatal(err)
 	}
