@@ -94,6 +94,7 @@ func BenchmarkCommands(b *testing.B) {
 		}
 		return command{"stress --json", text}
 	}
+	b.Run("run/library", func(b *testing.B) { benchmarkLibrary(b, program) })
 	b.Run("stress:run/library", func(b *testing.B) { benchmarkStress(b, program) })
 	b.Run("stress/eight", func(b *testing.B) { benchmarkEight(b, program) })
 	b.Run("stress/lopsided", func(b *testing.B) { benchmarkLopsided(b, program) })
@@ -230,6 +231,19 @@ func benchmarkStress(b *testing.B, program string) {
 	slices.Sort(ratios)
 	b.ReportMetric(0, "ns/op")
 	b.ReportMetric(ratios[len(ratios)/2], "x-time")
+}
+
+// benchmarkLibrary reports the processor time of all built-in scenarios together, as a share of PARLEY_BASELINE's.
+func benchmarkLibrary(b *testing.B, program string) {
+	var own, baseline float64
+	for b.Loop() {
+		for _, id := range scenarios.All() {
+			own += command{args: "run " + id}.run(b, program).seconds
+			baseline += command{args: "run " + id}.run(b, cmp.Or(os.Getenv("PARLEY_BASELINE"), program)).seconds
+		}
+	}
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(own/baseline, "x-time")
 }
 
 // benchmarkSurvives reports how many times as fast stress --survives 6h is, for the library's median

@@ -192,3 +192,16 @@ script:
 		}
 	}
 }
+
+// The loss keeps the nodes running for a minute, in which the leader's pause between two tries grows to ten seconds.
+// If the wait after the heal ended before that, the wiped node would never get its vote back.
+func TestALeadersBackoffDoesNotUseUpTheWaitAfterARepair(t *testing.T) {
+	s, text := drawFile(t, 7)
+	r, err := sim.PlayVariant(t.Context(), s, sim.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r.Raft.Leader == "" || r.NoQuorum {
+		t.Errorf("the run ends without a leader\n%s", text)
+	}
+}

@@ -20,7 +20,7 @@ import (
 var weaknesses = []struct{ name, steps, expect string }{
 	{"overlap", "{at: T1, crash: n3, for: 5s}; {at: T2, isolate: n3, for: 5s}; {at: T3, crash: n3, for: 5s}", "{plan: op, outcome: adopted, node: everyone}"},
 	{"repair", "{at: T1, crash: n2}; {at: T1, crash: n5}; {at: T2, restart: n5}; {at: 50s, restart: n2}", "{plan: op, outcome: adopted}"},
-	{"leader", "{at: T1, crash: leader}; {at: T1, isolate: n3, for: 20s}", "{logs: equal}"},
+	{"leader", "{at: T1, crash: n1}; {at: T1, isolate: n3, for: 20s}", "{logs: equal}"},
 	{"failover", "{at: T1, crash: leader, for: 3s}", "{slowest: failover, under: 1ms}"},
 	{"commit", "{at: T1, slow: everything, by: 150ms, for: 3s}", "{slowest: commit, under: 200ms}"},
 }

@@ -1,4 +1,4 @@
-package sim_test
+package clock
 
 import (
 	"errors"
@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report"
@@ -65,6 +66,15 @@ func (f timedFile) spelled(write func(ms int) string) string {
 func inMilliseconds(ms int) string { return fmt.Sprint(ms, "ms") }
 
 func inSeconds(ms int) string { return fmt.Sprintf("%d.%03d0 seconds", ms/1000, ms%1000) }
+
+func parseText(t *testing.T, text string) *model.Scenario {
+	t.Helper()
+	s, err := scenarios.Parse("test.yaml", []byte(text))
+	if err != nil {
+		t.Fatalf("%v\n%s", err, text)
+	}
+	return s
+}
 
 func playWith(t *testing.T, s *model.Scenario, o sim.Options) *sim.Report {
 	t.Helper()
@@ -137,7 +147,7 @@ func lateFault(r *sim.Report) string {
 
 // The hashes are those of release 0.22.0. The moves of the first second take longer than that second.
 func TestFileWithoutFaultsKeepsItsTrace(t *testing.T) {
-	r := playText(t, `format: 2
+	r := playWith(t, parseText(t, `format: 2
 scenario: busy
 capitals: [a, b, c, d, e]
 procedure: {rule: unanimous, window: 2s}
@@ -147,7 +157,7 @@ script:
   - {at: 2s, consent: truce, by: e}
   - {at: 3s, say: Done, by: a, repeat: 5, every: 1s}
 expect: [{at: 1s, recorded: consent, by: d}]
-`)
+`), sim.Options{})
 	if got, want := fmt.Sprintf("%016x %x", r.TraceHash, r.RecordHash[:4]), "75f03527fd7b1452 78d51eec"; got != want || !r.Held() {
 		t.Errorf("got the hashes %s and %+v, want %s", got, r.Findings, want)
 	}
@@ -192,7 +202,7 @@ var (
 
 // Each story must also fail without its event or, if it expects no election, with a fault of five seconds.
 func TestStoriesOfTheClock(t *testing.T) {
-	files, _ := filepath.Glob("testdata/clock/*.yaml")
+	files, _ := filepath.Glob("testdata/*.yaml")
 	if len(files) == 0 {
 		t.Fatal("no stories")
 	}
@@ -215,15 +225,6 @@ func TestStoriesOfTheClock(t *testing.T) {
 				t.Errorf("%s with seed %d also holds as\n%s", file, *o.Seed, broken)
 			}
 		}
-	}
-}
-
-// The loss keeps the nodes running for a minute, in which the leader's pause between two tries grows to ten seconds.
-// If the wait after the heal ended before that, the wiped node would never get its vote back.
-func TestALeadersBackoffDoesNotUseUpTheWaitAfterARepair(t *testing.T) {
-	s, text := drawFile(t, 7)
-	if r := playWith(t, s, sim.Options{}); r.Raft.Leader == "" || r.NoQuorum {
-		t.Errorf("the run ends without a leader\n%s", text)
 	}
 }
 
