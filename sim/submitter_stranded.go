@@ -5,7 +5,7 @@ import "github.com/parley-sim/parley/node/terms"
 // A try carries the time at which it began. If it waited in its node for a leader, the move would count from a time
 // at which nothing could be committed. So in an exact minute, such a move waits in the runner instead.
 
-const waitsForElection = "no leader has been elected yet"
+const waitsForElection = "no leader is available"
 
 // awaitsLeader reports whether a capital's next move must wait for an election.
 func (sub *submitter) awaitsLeader(c *capital) bool {

@@ -19,7 +19,7 @@ func identify(id *identity.Identity, r *http.Request) (capital string, err error
 	if capital, err = id.VerifyClient(*r.TLS); err != nil {
 		return capital, err
 	}
-	return capital, id.CheckLatest(capital, *r.TLS)
+	return capital, id.CheckLatestOfClient(capital, *r.TLS)
 }
 
 // keepLatestCertificates makes the node refuse replaced certificates after a restart, too, even if their nodes are down.

@@ -26,6 +26,8 @@ type Identity struct {
 	accepted acceptances // see verify
 	latest   latest      // see CheckLatest
 
+	latestOfClients latest // see CheckLatestOfClient; only in memory
+
 	mu      sync.Mutex  // protects the fields below
 	isOwn   func() bool // see ReloadOnlyIf; nil: always
 	checked time.Time   // when the files were last checked

@@ -9,6 +9,7 @@ import (
 	"math"
 	"slices"
 	"sync"
+	"time"
 )
 
 // ErrReplaced means that a certificate is valid, but its capital has a newer one.
@@ -19,7 +20,7 @@ const latestFile = "latest.crt"
 
 // latest has the newest certificate that was seen of each other capital.
 type latest struct {
-	known sync.Map // *x509.Certificate by the capital's id; read without mu, so that a hanging disk blocks no request
+	known sync.Map // *x509.Certificate by the capital's id; read without mu, so that a hanging disk blocks only a new certificate
 
 	mu   sync.Mutex
 	save func([]*x509.Certificate) // nil: they stay in memory
@@ -47,13 +48,26 @@ func (i *Identity) KeepLatestIn(folder string, mayWrite func() bool, failed func
 	}
 }
 
-// CheckLatest returns [ErrReplaced] if a newer certificate of the peer's capital is known, and otherwise remembers the
-// peer's. That must have been verified.
+// CheckLatest returns [ErrReplaced] if a node of the peer's capital has shown a newer certificate, and otherwise
+// remembers the peer's. That must have been verified.
 func (i *Identity) CheckLatest(capital string, state tls.ConnectionState) error {
-	files, cert := i.current(), state.PeerCertificates[0]
+	return i.checkAgainst(&i.latest, capital, state.PeerCertificates[0])
+}
+
+// CheckLatestOfClient is like [Identity.CheckLatest], for a client of the API. Its certificate shuts out only other
+// clients: the capital's node may not have got the new files yet, and must not be cut off by a mere read.
+func (i *Identity) CheckLatestOfClient(capital string, state tls.ConnectionState) error {
+	if ofNode, isKnown := i.latest.known.Load(capital); isKnown {
+		i.latestOfClients.see(capital, ofNode.(*x509.Certificate), i.current())
+	}
+	return i.checkAgainst(&i.latestOfClients, capital, state.PeerCertificates[0])
+}
+
+func (i *Identity) checkAgainst(seen *latest, capital string, cert *x509.Certificate) error {
+	files := i.current()
 	newest := files.Certificate
 	if capital != files.ID {
-		newest = i.latest.see(capital, cert, files)
+		newest = seen.see(capital, cert, files)
 	}
 	// Only the files in use can tell which of two certificates from the same second is the newer one.
 	isOtherOfSameAge := capital == files.ID && cert.NotBefore.Equal(newest.NotBefore) && !cert.Equal(newest)
@@ -70,7 +84,9 @@ func (l *latest) see(capital string, cert *x509.Certificate, files *Capital) *x5
 		value, isKnown := l.known.LoadOrStore(capital, cert)
 		known := value.(*x509.Certificate)
 		// A stolen authority must not be able to shut out the certificates of the one that has replaced it.
-		staysNewest := known.NotBefore.Equal(cert.NotBefore) || known.NotBefore.After(cert.NotBefore) && files.trustsIssuerOf(known)
+		// Nor must a certificate that was made while a clock was far ahead.
+		counts := func() bool { return !known.NotBefore.After(time.Now()) && files.trustsIssuerOf(known) }
+		staysNewest := known.NotBefore.Equal(cert.NotBefore) || known.NotBefore.After(cert.NotBefore) && counts()
 		if isKnown && staysNewest {
 			return known
 		}

@@ -22,6 +22,11 @@ func TestOnlyTheLatestCertificateCounts(t *testing.T) {
 	}
 	before := &Capital{ID: "oslo", Certificate: old}
 	want("the old one, before the new one is seen", before, nil)
+	if kyiv.CheckLatestOfClient("oslo", stateOf(oslo.Certificate)) != nil || kyiv.CheckLatestOfClient("oslo", stateOf(old)) == nil {
+		t.Error("a client's new certificate has not shut out the clients with the old one")
+	}
+	want("the node's old one, after only a client has shown the new one", before, nil)
+	want("one from a clock that was ahead", testCapital(t, first, "oslo", Validity{time.Now().Add(30 * time.Minute), valid.Until}), nil)
 	want("the new one", oslo, nil)
 	want("the old one", before, ErrReplaced)
 	want("another own one of the same second", testCapital(t, first, "kyiv", valid), ErrReplaced)

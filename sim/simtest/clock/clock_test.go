@@ -250,6 +250,9 @@ expect: [{plan: truce, outcome: lapsed}]`,
 procedure: {rule: unanimous, window: 3s}
 script: [` + proposal + `{at: 1s, slow: everything, by: 100ms}, {at: 3.05s, isolate: a}]
 expect: [{at: 20s, plan: truce, outcome: lapsed}]`,
+		"a read from a deposed leader holds up no expectation": `
+script: [{at: 2s, pause: a, for: 6s}, {at: 8s, read: a, local: true}, {at: 8s, read: a}]
+expect: [{at: 8s, node: a, role: leader, raft_term: 2, reads: fresh}, {at: 9s, node: a, role: follower}]`,
 		"a deadline at the horizon": `
 horizon: 10s
 procedure: {rule: unanimous, window: 10s}

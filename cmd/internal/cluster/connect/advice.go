@@ -213,7 +213,25 @@ func nodesAre(ids []string) string {
 	return "Node " + ids[0] + " is"
 }
 
+// refusalBy returns why a running node refuses the session's certificate, or "".
+func (s *Session) refusalBy(id string) string {
+	i := slices.IndexFunc(s.Peers, func(p host.Peer) bool { return p.Capital == id })
+	if i < 0 || s.IsPaused(id) {
+		return ""
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), LookUpTime)
+	defer cancel()
+	_, err := s.Interfaces(s.Peers[i]).Capitals(ctx, node.Local)
+	if p, isProblem := errors.AsType[*api.Problem](err); isProblem && p.Code == api.CodeUnknownClient {
+		return fmt.Sprintf("Node %s is running, and says: %s", id, p.Detail)
+	}
+	return ""
+}
+
 func (s *Session) frozenAdvice(ids []string) string {
+	if refusal := s.refusalBy(ids[0]); refusal != "" {
+		return refusal
+	}
 	first := ""
 	if s.Config.Chaos && s.wholeFolder() != "" && !s.hasRemoteNodes() && runtime.GOOS != "windows" {
 		first = "Try " + advice.CommandOn("resume", "", s.FaultFlags()...) + ". "

@@ -114,8 +114,13 @@ func (s *Session) HoldBackForgetful(ctx context.Context, e *console.Env, configs
 			"To continue with the longest record, run %s, then %s, and then %s",
 			cause, s.folderCommand("down"), s.restoreCommand(nil), s.folderCommand("up"))
 	}
+	lacksEntry := func(config *host.Config) bool { return slices.Contains(g.lacking, config.Capital) }
+	if !slices.ContainsFunc(starting, lacksEntry) { // a running node cannot be given the sign
+		e.PrintErr("parley: %s. To keep that entry, run %s and then %s", cause, s.folderCommand("down"), s.folderCommand("up"))
+		return nil
+	}
 	for _, config := range starting {
-		if !slices.Contains(g.lacking, config.Capital) {
+		if !lacksEntry(config) {
 			continue
 		}
 		if err := setForgotten(config, cause); err != nil {
