@@ -47,6 +47,9 @@ func (r *runner) runGap() (hasNews bool) {
 	}
 	r.recorder.collect()
 	if !isNews() {
+		if ms.isHurried() && r.submitter.hasHope() { // after this minute, the run can wait for it
+			r.agenda.ensureEvent(r.scenario.Start.Add(((r.present()/minute + 1) * minute).Whole()))
+		}
 		return false
 	}
 	if to := ms.timeAt(r.raftTime()); to > r.present() {

@@ -1,6 +1,10 @@
 package sim
 
-import "github.com/parley-sim/parley/node/terms"
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/node/terms"
+)
 
 // A try carries the time at which it began. If it waited in its node for a leader, the move would count from a time
 // at which nothing could be committed. So in an exact minute, such a move waits in the runner instead.
@@ -69,4 +73,10 @@ func (p *pending) noteTry(s *tryResult) {
 // isOvertaken reports whether the record has refused a try because it has moved on to a later second.
 func (p *pending) isOvertaken(now terms.Instant) bool {
 	return p.triedAt < now && p.try.result.receipt.Result.Code == terms.RefusedTime
+}
+
+// hasHope reports whether a move or a deadline is left for which only time is missing, and no quorum.
+func (sub *submitter) hasHope() bool {
+	hasWork := func(c *capital) bool { return (len(c.queue) > 0 || sub.stalled) && sub.machines.canRecord(c) }
+	return slices.ContainsFunc(sub.capitals, hasWork)
 }

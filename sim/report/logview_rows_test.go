@@ -1,7 +1,9 @@
 package report_test
 
 import (
+	"fmt"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -147,5 +149,39 @@ func TestAnEntryBesideASnapshotIsNeitherCommittedNorOverwritten(t *testing.T) {
 	}
 	if leftOver == 0 {
 		t.Error("no node has an unrecorded entry below its snapshot")
+	}
+}
+
+func TestALogShowsWhatAnExpectationOfItsTimeSees(t *testing.T) {
+	files, _ := filepath.Glob("../testdata/clock/*.yaml")
+	leading := 0
+	for _, file := range files {
+		story, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		text, _, _ := strings.Cut(string(story), "expect:")
+		text += "expect:\n"
+		for ms := 1000; ms < 12_000; ms += 125 {
+			text += fmt.Sprintf("  - {at: %dms, node: birch, role: follower}\n", ms)
+		}
+		var events []sim.Event
+		s := reporttest.Parse(t, text)
+		r, err := sim.PlayVariant(t.Context(), s, sim.Options{Watch: func(e sim.Event) { events = append(events, e) }})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i, e := range s.Expect {
+			role := report.LogViewWithin(r, events, s.Start.Add(e.At.Min), e.At.MinFraction).Nodes[1].State
+			if (role == "follower") != r.Findings[i].Held {
+				t.Errorf("%s at %v: the log has the role %q, but the expectation found %s", file, e.At, role, r.Findings[i].Found)
+			}
+			if role == "leader" {
+				leading++
+			}
+		}
+	}
+	if leading == 0 {
+		t.Error("Birch never leads")
 	}
 }

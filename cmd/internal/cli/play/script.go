@@ -65,7 +65,7 @@ func (s Script) with(at terms.Instant, step Step) (Script, error) {
 			return s, err
 		}
 	}
-	s.Steps = append(slices.Clip(s.Steps), fmt.Sprintf("{at: %s, %s}", at.Sub(s.Own.Start), step.Keys))
+	s.Steps = append(slices.Clip(s.Steps), fmt.Sprintf("{at: %s, %s}", model.MillisOf(at.Sub(s.Own.Start)).YAML(), step.Keys))
 	err := s.read()
 	return s, err
 }
@@ -140,7 +140,7 @@ func (s *Script) pinnedTimes(kept *model.Scenario) (edits []edit.Edit) {
 			pin(i, "at", kept.WriteExactTime(at))
 		}
 		if keptAfter != after {
-			pin(i, "after", after.String())
+			pin(i, "after", after.YAML())
 		}
 	}
 	return edits

@@ -56,7 +56,7 @@ func momentOfLog(c *cli.Context, r *sim.Report) (terms.Instant, model.Millis, st
 		span := text.OneLine(words.When(start) + " to " + words.When(end))
 		return 0, 0, "", console.Usagef("log: --when %q is outside the run; use a time from %s", c.String("when"), span)
 	}
-	return at, fraction, words.Plus(fraction).When(at), nil
+	return at, fraction, words.WithSeconds(r.Scenario.UsesSeconds || at.Time().Second() > 0 || fraction > 0).Plus(fraction).When(at), nil
 }
 
 // keepEntries leaves in the logs what --last and --to ask for.

@@ -24,7 +24,7 @@ script:
 		{"run - --verbose", crashed, "00:00:47"},
 		{"log - --when 25s", crashed, "00:00:21"},
 		{"why - --verbose", crashed, "had not happened (day 1 00:00:20)"},
-		{"stress -", calm, "no quorum day 1 00:00:21"},
+		{"stress -", calm, "starting on day 1, 00:00:21"},
 	} {
 		var out, errs strings.Builder
 		commands.Run(t.Context(), strings.Fields("parley "+x.command), strings.NewReader(x.file), &out, &errs)

@@ -1,4 +1,4 @@
-package clock
+package sim_test
 
 import (
 	"errors"
@@ -12,10 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
-	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
@@ -67,15 +65,6 @@ func inMilliseconds(ms int) string { return fmt.Sprint(ms, "ms") }
 
 func inSeconds(ms int) string { return fmt.Sprintf("%d.%03d0 seconds", ms/1000, ms%1000) }
 
-func parseText(t *testing.T, text string) *model.Scenario {
-	t.Helper()
-	s, err := scenarios.Parse("test.yaml", []byte(text))
-	if err != nil {
-		t.Fatalf("%v\n%s", err, text)
-	}
-	return s
-}
-
 func playWith(t *testing.T, s *model.Scenario, o sim.Options) *sim.Report {
 	t.Helper()
 	r, err := sim.PlayVariant(t.Context(), s, o)
@@ -102,16 +91,9 @@ func TestOneClock(t *testing.T) {
 		for range 12 {
 			other += fmt.Sprintf("  - {at: %dms, node: a, role: leader}\n", r.IntN(f.last+6000))
 		}
-		var events []sim.Event
-		watched := playWith(t, parseText(t, other), sim.Options{Watch: func(e sim.Event) { events = append(events, e) }})
+		watched := playWith(t, parseText(t, other), sim.Options{})
 		if watched.TraceHash != plain.TraceHash || watched.RecordHash != plain.RecordHash {
 			t.Errorf("other spellings, or expectations, have changed the run\n%s", other)
-		}
-		for i, e := range watched.Scenario.Expect {
-			view := report.LogViewWithin(watched, events, watched.Scenario.Start.Add(e.At.Min), e.At.MinFraction)
-			if role := view.Nodes[0].State; (role == "leader") != watched.Findings[i].Held {
-				t.Errorf("at %v, the log has the role %q, but the expectation found %s\n%s", e.At, role, watched.Findings[i].Found, other)
-			}
 		}
 	}
 }
@@ -202,7 +184,7 @@ var (
 
 // Each story must also fail without its event or, if it expects no election, with a fault of five seconds.
 func TestStoriesOfTheClock(t *testing.T) {
-	files, _ := filepath.Glob("testdata/*.yaml")
+	files, _ := filepath.Glob("testdata/clock/*.yaml")
 	if len(files) == 0 {
 		t.Fatal("no stories")
 	}
