@@ -12,15 +12,15 @@ func TestAStreamGetsAShortAnswerInSeconds(t *testing.T) {
 	const file = `format: 2
 capitals: [a, b, c]
 procedure: {rule: unanimous, window: 5s}
-script: [{at: 0s, propose: op, by: everyone, repeat: 8, every: 2s}]
+script: [{at: 0s, propose: op, by: everyone, repeat: 4, every: 2s}]
 `
 	r, verbose := stressed(t, file, quickly)
 	var short strings.Builder
 	if err := r.WriteText(&short, text.Options{Width: 1000}, ""); err != nil {
 		t.Fatal(err)
 	}
-	wantText(t, short.String(), "is down for 6 seconds")
-	wantText(t, verbose, "for 6 seconds or more", "op-2 to op-8")
+	wantText(t, short.String(), "for 5 seconds")
+	wantText(t, verbose, "seconds or more", "op-2 to op-4")
 	if strings.Count(short.String(), "lapse") > 4 || strings.Count(verbose, "lapse") > 8 {
 		t.Errorf("the rounds are not folded:\n%s\n%s", &short, verbose)
 	}

@@ -291,7 +291,7 @@ procedure: {members: [cedar], rule: unanimous, window: 3s}
 script:
   - {at: 0s, propose: truce, terms: {buffer: 20 km}, by: alder}
   - {at: 2s, consent: truce, by: cedar}
-`, nil)
+`, quickly)
 	isOfElection := func(f *stress.Finding) bool { return f.Kind == stress.Crash && f.Capital == "alder" && f.For == 1 }
 	if !slices.ContainsFunc(r.Findings, isOfElection) || !strings.Contains(told, "fraction of a second") {
 		t.Errorf("want a crash of Alder for a second, and that shorter ones were not tried, in\n%s", told)
