@@ -179,7 +179,7 @@ func checkFinding(t *testing.T, f *stress.Finding, play stress.Player) {
 	line := 1 + strings.Count(f.Text[:strings.Index(f.Text, f.Steps[0])], "\n")
 	added := slices.IndexFunc(s.Script, func(x model.Step) bool { return x.Pos.Line == line && x.Fault != nil })
 	if length := s.Script[added].For; length != nil {
-		*length -= terms.Minute
+		*length = max(0, *length-terms.Minute)
 	} else {
 		s.Script = slices.Delete(s.Script, added, added+1)
 	}

@@ -20,7 +20,7 @@ script: [{at: 0s, propose: op, by: everyone, repeat: 4, every: 2s}]
 		t.Fatal(err)
 	}
 	wantText(t, short.String(), "for 5 seconds")
-	wantText(t, verbose, "seconds or more", "op-2 to op-4")
+	wantText(t, verbose, "seconds or more", "op-2, op-3 and op-4")
 	if strings.Count(short.String(), "lapse") > 4 || strings.Count(verbose, "lapse") > 8 {
 		t.Errorf("the rounds are not folded:\n%s\n%s", &short, verbose)
 	}

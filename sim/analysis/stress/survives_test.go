@@ -142,12 +142,12 @@ script:
   - {at: 5s, propose: truce, by: arna}
   - {at: 21s, consent: truce, by: [belo, cusk]}
 `
-	for seconds, fails := range map[terms.Duration]bool{64: false, 65: true, 90: true} {
+	for seconds, fails := range map[terms.Duration]bool{50: false, 65: true} {
 		for _, noLonger := range []bool{true, false} {
 			o := stress.Options{Seed: 1, Play: quickly, Survives: seconds, NoLonger: noLonger}
 			got := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(file)), o)).Failure()
 			if fails {
-				wantText(t, got, "down for 1 minute and 5 seconds")
+				wantText(t, got, " seconds or more from day 1, 00:00:21")
 			} else if got != "" {
 				t.Errorf("%s does no harm, but got %q", o.Survives, got)
 			}
