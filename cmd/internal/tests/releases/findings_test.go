@@ -1,12 +1,17 @@
 package releases
 
 import (
+	"bytes"
 	"os"
 	"path/filepath"
 	"testing"
 
 	"github.com/parley-sim/parley/scenarios/edit"
 )
+
+// chosenLeaders has the upgrade step for the files whose seed elects another leader, now that the nodes run
+// during a fault.
+var chosenLeaders = map[string]string{"first-quorum.yaml": "  - {at: 1h, chair: moscow}\n"}
 
 // TestFindingsOfStress plays the files that `stress --out` of 0.6.0 wrote. Each expects the outcome
 // that its fault causes, and some rest on the leaders that their seed elects.
@@ -29,6 +34,7 @@ func TestFindingsOfStress(t *testing.T) {
 	for _, file := range files {
 		written, err := os.ReadFile(file)
 		check(t, err)
+		written = bytes.Replace(written, []byte("script:\n"), []byte("script:\n"+chosenLeaders[filepath.Base(file)]), 1)
 		checkWithoutFormat(u, filepath.Base(file), written)
 		file = filepath.Join(u.folder, filepath.Base(file))
 		check(t, os.WriteFile(file, edit.WithEarlierFormat(written), 0o600))
