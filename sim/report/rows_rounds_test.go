@@ -81,7 +81,7 @@ func withoutRounds(run *report.Run) *report.Run {
 }
 
 var (
-	timeAndIndex = regexp.MustCompile(`^(day \d+( [\d:]+)?|end)? +([\d-]+ )?`)
+	timeAndIndex = regexp.MustCompile(`^(day \d+( [\d:.]+)?|end)? +([\d-]+ )?`)
 	sharedRow    = regexp.MustCompile(`^(\w+)-(\d+) (?:to|and) \w+-(\d+) are proposed and adopted(, and later expire)?`)
 	planName     = regexp.MustCompile(`(aid|fuel)-\d+`)
 )
