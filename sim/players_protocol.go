@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 
+	"github.com/parley-sim/parley/node/agreed"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 )
@@ -195,7 +196,7 @@ func testsFor(all [][]terms.Test) [][]helloTest {
 		for _, t := range line {
 			values := []any{}
 			for _, v := range t.Values {
-				values = append(values, FileValue(v))
+				values = append(values, agreed.FileValue(v))
 			}
 			tests = append(tests, helloTest{t.Term, t.Op, values})
 		}
@@ -204,28 +205,12 @@ func testsFor(all [][]terms.Test) [][]helloTest {
 	return out
 }
 
-// FileValue returns a value for JSON, written as in a scenario file: true, 10000, "30d", ["kyiv"]
-// or "un".
-func FileValue(v terms.Value) any {
-	switch v.Kind {
-	case terms.KindFlag:
-		return v.Flag
-	case terms.KindQuantity:
-		return numberOf(v.Quantity)
-	case terms.KindDuration:
-		return v.Duration.String()
-	case terms.KindSet:
-		return append([]string{}, v.Set...)
-	}
-	return v.Choice
-}
-
 // FileText returns the terms of a plan with their values, as in a scenario file:
 // {"force": "un", "troops": 2000}.
 func FileText(text []terms.Setting) map[string]any {
 	all := map[string]any{}
 	for _, s := range text {
-		all[s.Term] = FileValue(s.Value)
+		all[s.Term] = agreed.FileValue(s.Value)
 	}
 	return all
 }

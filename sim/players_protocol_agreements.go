@@ -3,6 +3,7 @@ package sim
 import (
 	"strconv"
 
+	"github.com/parley-sim/parley/node/agreed"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 )
@@ -92,7 +93,7 @@ func fileTest(t *terms.Test) any {
 	case terms.OpIn:
 		var values []any
 		for _, v := range t.Values {
-			values = append(values, FileValue(v))
+			values = append(values, agreed.FileValue(v))
 		}
 		return values
 	}

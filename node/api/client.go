@@ -128,6 +128,8 @@ func fetch[T any](ctx context.Context, c *Client, method, url string, body any) 
 
 // fetchWith is fetch for a request with headers.
 func fetchWith[T any](ctx context.Context, c *Client, method, url string, header http.Header, body any) (result T, err error) {
+	ctx, cancel := forOneAnswer(ctx)
+	defer cancel()
 	answer, err := c.begin(ctx, method, url, header, body)
 	if err != nil {
 		return result, err
@@ -164,8 +166,9 @@ const nextDelay = 200 * time.Millisecond
 // read asks the capitals one after another, and returns the first answer that is not an error. The
 // next read begins with the capital that gave this answer. After an error for which canRetry is
 // false, read asks no further capital.
-func read[T any](ctx context.Context, c *Client, path string, consistency node.Consistency, parameters ...string) (result T, err error) {
-	ctx, cancel := context.WithCancel(ctx)
+func read[T any](ctx context.Context, c *Client, header http.Header, path string, consistency node.Consistency,
+	parameters ...string) (result T, err error) {
+	ctx, cancel := forOneAnswer(ctx)
 	defer cancel()
 	path = withQuery(ctx, path, append(parameters, "consistency", nameOf(consistency))...)
 	type answer struct {
@@ -181,7 +184,7 @@ func read[T any](ctx context.Context, c *Client, path string, consistency node.C
 			base := (first + asked) % len(c.bases)
 			asked++
 			go func() {
-				result, err := fetch[T](ctx, c, http.MethodGet, c.bases[base]+path, nil)
+				result, err := fetchWith[T](ctx, c, http.MethodGet, c.bases[base]+path, header, nil)
 				answers <- answer{base, result, err}
 			}()
 		}
@@ -212,18 +215,18 @@ func canRetry(err error) bool {
 
 // State reads the capitals, plans and pledges of the conference, and who leads.
 func (c *Client) State(ctx context.Context, consistency node.Consistency) (State, error) {
-	return read[State](ctx, c, "/v1/state", consistency)
+	return read[State](ctx, c, nil, "/v1/state", consistency)
 }
 
 // Capitals reads the capitals of the conference.
 func (c *Client) Capitals(ctx context.Context, consistency node.Consistency) (CapitalList, error) {
-	return read[CapitalList](ctx, c, "/v1/capitals", consistency)
+	return read[CapitalList](ctx, c, nil, "/v1/capitals", consistency)
 }
 
 // Plan reads one plan. If no plan with this id has been proposed, the error wraps a Problem with
 // CodeNotFound.
 func (c *Client) Plan(ctx context.Context, id string, consistency node.Consistency) (PlanAnswer, error) {
-	return read[PlanAnswer](ctx, c, "/v1/plans/"+url.PathEscape(id), consistency)
+	return read[PlanAnswer](ctx, c, nil, "/v1/plans/"+url.PathEscape(id), consistency)
 }
 
 // NoteShown tells the client's own node that its capital has been shown a version of a plan, as a vote on that
@@ -239,9 +242,14 @@ func (c *Client) NoteShown(ctx context.Context, id string, version int) error {
 	return nil
 }
 
+// Terms reads the terms in force.
+func (c *Client) Terms(ctx context.Context, consistency node.Consistency) (TermList, error) {
+	return read[TermList](ctx, c, nil, "/v1/terms", consistency)
+}
+
 // Charter reads the conference's charter.
 func (c *Client) Charter(ctx context.Context, consistency node.Consistency) (*terms.Charter, error) {
-	a, err := read[CharterAnswer](ctx, c, "/v1/charter", consistency)
+	a, err := read[CharterAnswer](ctx, c, nil, "/v1/charter", consistency)
 	return a.Charter, err
 }
 
@@ -253,7 +261,7 @@ func (c *Client) Record(ctx context.Context, from uint64, limit int, consistency
 	if limit > 0 {
 		parameters = append(parameters, "limit", strconv.Itoa(limit))
 	}
-	return read[Page](ctx, c, "/v1/record", consistency, parameters...)
+	return read[Page](ctx, c, nil, "/v1/record", consistency, parameters...)
 }
 
 // Status reads the status of the client's own capital.
@@ -288,12 +296,17 @@ func (c *Client) CauseFault(ctx context.Context, f Fault) error {
 // Backup reads a backup from the client's own capital and writes it to a writer. After an error,
 // the written data is useless. record.ReadBackup reads what Backup has written.
 func (c *Client) Backup(ctx context.Context, consistency node.Consistency, to io.Writer) error {
-	answer, err := c.begin(ctx, http.MethodGet, c.bases[0]+withQuery(ctx, "/v1/backup", "consistency", nameOf(consistency)), nil, nil)
+	first, stop := forOneAnswer(ctx)
+	path := withQuery(first, "/v1/backup", "consistency", nameOf(consistency))
+	stop()
+	ctx, progress, cancel := forEachPart(ctx)
+	defer cancel()
+	answer, err := c.begin(ctx, http.MethodGet, c.bases[0]+path, nil, nil)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = answer.Body.Close() }()
-	if _, err := io.Copy(to, answer.Body); err != nil {
+	if _, err := io.Copy(io.MultiWriter(to, progress), answer.Body); err != nil {
 		return fmt.Errorf("api: the backup from %s is incomplete: %w", c.bases[0], err)
 	}
 	return nil

@@ -56,6 +56,7 @@ func (s *server) routes() []route {
 		{method: "GET", path: "/v1/plans", access: anyCapital, handle: s.plans, parameters: read},
 		{method: "GET", path: "/v1/plans/{id}", access: anyCapital, handle: s.plan, parameters: []string{"shown", "consistency", "wait"}},
 		{method: "GET", path: "/v1/plans/{id}/seen", access: thisCapital, handle: s.seen, parameters: []string{"waited", "wait"}},
+		{method: "GET", path: "/v1/terms", access: anyCapital, handle: s.terms, parameters: read},
 		{method: "GET", path: "/v1/pledges", access: anyCapital, handle: s.pledges, parameters: read},
 		{method: "GET", path: "/v1/charter", access: anyCapital, handle: s.charter, parameters: read},
 		{method: "GET", path: "/v1/record", access: anyCapital, handle: s.record, parameters: []string{"from", "limit", "consistency", "wait"}},

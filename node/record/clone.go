@@ -10,6 +10,7 @@ func (f *FSM) Clone() *FSM {
 	c := NewFSM(f.forReading())
 	c.state, c.record, c.applied, c.term = f.state.Clone(), f.record, f.applied, f.term
 	c.record.parts, c.record.hashes = slices.Clip(f.record.parts), f.record.hashes.clone()
+	c.record.index = &index{}
 	c.format.Store(f.format.Load())
 	c.vouched.Store(f.Vouched())
 	return c

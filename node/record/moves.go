@@ -17,6 +17,7 @@ type Moves struct {
 	parts  []part
 	length int     // the last part can have more moves
 	hashes *hashes // shared with the longer and shorter beginnings of the same record
+	index  *index  // likewise
 }
 
 // part is one submission of a record.
@@ -54,7 +55,7 @@ func (p *part) entries() []terms.Entry {
 
 // MovesOf returns decoded entries as Moves, for a record that comes from no [FSM].
 func MovesOf(entries []terms.Entry) Moves {
-	m := Moves{hashes: &hashes{}}
+	m := Moves{hashes: &hashes{}, index: &index{}}
 	for first, s := range terms.Submissions(entries) {
 		data, _ := s.Encode() // only Log needs it
 		m.add(entries[first:first+len(s.Moves)], data, true)

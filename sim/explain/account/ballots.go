@@ -13,9 +13,9 @@ import (
 
 // rules replays the record on demand. Most records have no admission, and are never replayed.
 type rules struct {
-	state    *terms.State  // nil if the book has not taken the founding
-	pending  []*terms.Move // taken by the book, and not yet by the state
-	isNeeded bool          // the book's charter may have other capitals or weights than a plan
+	state    *terms.State   // nil if the book has not taken the founding
+	pending  []*terms.Entry // taken by the book, and not yet by the state
+	isNeeded bool           // the book's charter may have other capitals or weights than a plan
 }
 
 // keepForRules notes an entry that the book has taken.
@@ -27,7 +27,7 @@ func (b *Book) keepForRules(e *terms.Entry) {
 		r.isNeeded = !reflect.DeepEqual(m.Charter.Capitals, b.charter.Capitals)
 	}
 	if r.state != nil {
-		r.pending = append(r.pending, m)
+		r.pending = append(r.pending, e)
 	}
 }
 
@@ -47,7 +47,7 @@ func (b *Book) admit(x *terms.Capital) {
 func (b *Book) Ballot(v *terms.PlanView, stage string) *terms.Ballot {
 	if r := &b.rules; r.isNeeded && r.state != nil {
 		for ; len(r.pending) > 0; r.pending = r.pending[1:] {
-			r.state.Apply(r.pending[0])
+			r.state.Follow(r.pending[0])
 		}
 		if ballot := r.state.BallotOf(v, stage); ballot != nil {
 			return ballot

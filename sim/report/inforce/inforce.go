@@ -4,31 +4,18 @@
 package inforce
 
 import (
-	"cmp"
 	"slices"
-	"strings"
 
+	"github.com/parley-sim/parley/node/agreed"
 	"github.com/parley-sim/parley/node/terms"
 )
 
 // Table has the terms of all agreements that are in force.
 type Table struct {
-	Agreements     int   // how many are in force, with or without terms
-	Rows           []Row // by term, and then in the order of adoption
+	Agreements     int          // how many are in force, with or without terms
+	Rows           []agreed.Row // by term, and then in the order of adoption
 	Contradictions []Contradiction
 	Past           []PastContradiction // only at the end of a run: see [Past]
-}
-
-// Row is the value that one agreement gives a term.
-type Row struct {
-	Term    string
-	Value   terms.Value
-	Plan    string
-	Version int
-	Index   uint64 // of the entry that adopted the plan; 0 if it is not known
-
-	Until terms.Instant     // see [terms.Agreement]
-	While []terms.Condition // likewise
 }
 
 // Contradiction is a pair of agreements that bind a common capital, and give a term different values.
@@ -42,54 +29,27 @@ type Contradiction struct {
 }
 
 // Of returns the table for the plans of a conference. indexOf returns the index of the entry that adopted a plan.
-func Of(charter *terms.Charter, plans []terms.PlanView, indexOf func(*terms.PlanView) uint64, drafts Drafts) Table {
-	agreed := inOrderOfAdoption(plans, indexOf, func(a *terms.Agreement) bool { return a.Status == terms.InForce })
-	if agreed == nil {
+func Of(charter *terms.Charter, plans []terms.PlanView, indexOf agreed.IndexOf, drafts Drafts) Table {
+	all := agreed.InOrder(plans, indexOf, agreed.IsInForce)
+	if all == nil {
 		return Table{}
 	}
-	t, comparer := Table{Agreements: len(agreed)}, newComparer(charter, drafts)
-	setBy := map[string][]int{} // by term: indexes in agreed
-	for i, v := range agreed {
+	t, comparer := Table{Agreements: len(all), Rows: agreed.Rows(charter, plans, indexOf)}, newComparer(charter, drafts)
+	setBy := map[string][]int{} // by term: indexes in all
+	for i, v := range all {
 		var rivals []int // only agreements with a common term can contradict each other
 		for _, s := range v.Terms {
 			rivals = append(rivals, setBy[s.Term]...)
 			setBy[s.Term] = append(setBy[s.Term], i)
-			t.Rows = append(t.Rows, Row{s.Term, s.Value, v.ID, v.Version, indexOf(v), v.Agreement.Until, v.Agreement.While})
 		}
 		slices.Sort(rivals)
 		for _, k := range slices.Compact(rivals) {
-			if c, found := contradiction(comparer, agreed[k], v); found {
+			if c, found := contradiction(comparer, all[k], v); found {
 				t.Contradictions = append(t.Contradictions, c)
 			}
 		}
 	}
-	slices.SortStableFunc(t.Rows, func(a, b Row) int { return comparer.byTerm(a.Term, b.Term) })
 	return t
-}
-
-// inOrderOfAdoption returns the plans whose agreements pass a test.
-func inOrderOfAdoption(plans []terms.PlanView, indexOf func(*terms.PlanView) uint64,
-	test func(*terms.Agreement) bool) (agreed []*terms.PlanView) {
-	for i := range plans {
-		if a := plans[i].Agreement; a != nil && test(a) {
-			agreed = append(agreed, &plans[i])
-		}
-	}
-	slices.SortStableFunc(agreed, func(a, b *terms.PlanView) int {
-		return cmp.Or(cmp.Compare(a.DecidedAt, b.DecidedAt), cmp.Compare(indexOf(a), indexOf(b)))
-	})
-	return agreed
-}
-
-// termOrder compares terms by name. The order of the charter would not do: a cluster with an open agenda
-// learns its terms from the proposals, and a simulation of the same file has them from the start.
-func termOrder(charter *terms.Charter) func(a, b string) int {
-	titles := make(map[string]string, len(charter.Terms))
-	for i := range charter.Terms {
-		titles[charter.Terms[i].ID] = charter.Terms[i].Title
-	}
-	name := func(id string) string { return strings.ToLower(cmp.Or(titles[id], id)) }
-	return func(a, b string) int { return cmp.Or(cmp.Compare(name(a), name(b)), cmp.Compare(a, b)) }
 }
 
 func contradiction(comparer *comparer, a, b *terms.PlanView) (c Contradiction, found bool) {

@@ -3,6 +3,7 @@ package inforce
 import (
 	"math"
 
+	"github.com/parley-sim/parley/node/agreed"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -19,17 +20,17 @@ const never = terms.Instant(math.MaxInt64)
 type period struct{ from, until terms.Instant }
 
 // Past returns the contradictions that are over at the end of a record. The other arguments are those of [Of].
-func Past(charter *terms.Charter, plans []terms.PlanView, indexOf func(*terms.PlanView) uint64, drafts Drafts,
+func Past(charter *terms.Charter, plans []terms.PlanView, indexOf agreed.IndexOf, drafts Drafts,
 	record []terms.Entry) (all []PastContradiction) {
-	agreed := inOrderOfAdoption(plans, indexOf, func(a *terms.Agreement) bool { return a.Since != 0 })
-	if len(agreed) < 2 {
+	entered := agreed.InOrder(plans, indexOf, func(a *terms.Agreement) bool { return a.Since != 0 })
+	if len(entered) < 2 {
 		return nil
 	}
 	comparer := newComparer(charter, drafts)
-	bound := make([]map[string][]period, len(agreed))
-	for i, later := range agreed {
+	bound := make([]map[string][]period, len(entered))
+	for i, later := range entered {
 		bound[i] = periodsBound(later, record)
-		for k, earlier := range agreed[:i] {
+		for k, earlier := range entered[:i] {
 			var c PastContradiction
 			for _, capital := range charter.Capitals {
 				if end := endOfOverlap(bound[k][capital.ID], bound[i][capital.ID]); end != 0 {

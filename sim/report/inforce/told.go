@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/agreed"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/text"
 )
 
@@ -84,32 +84,13 @@ func PrintNotes(p *text.Page, notes []string) {
 
 // JSON is the table for programs. Its lists are never null.
 type JSON struct {
-	Terms          []JSONRow       `json:"terms"`
-	Contradictions []Contradiction `json:"contradictions"`
+	Terms          []agreed.JSONRow `json:"terms"`
+	Contradictions []Contradiction  `json:"contradictions"`
 
 	Past []PastContradiction `json:"past_contradictions,omitempty"`
 }
 
-// JSONRow is a [Row] for programs.
-type JSONRow struct {
-	Term    string            `json:"term"`
-	Value   any               `json:"value"` // as in a scenario file
-	Plan    string            `json:"plan"`
-	Version int               `json:"version"`
-	Index   uint64            `json:"index,omitempty"`
-	Until   *terms.Instant    `json:"until"` // null if no date ends the agreement
-	While   []terms.Condition `json:"while,omitempty"`
-}
-
 // JSON returns the table for encoding/json.
 func (t Table) JSON() JSON {
-	o := JSON{Terms: []JSONRow{}, Contradictions: append([]Contradiction{}, t.Contradictions...), Past: t.Past}
-	for _, r := range t.Rows {
-		row := JSONRow{r.Term, sim.FileValue(r.Value), r.Plan, r.Version, r.Index, nil, r.While}
-		if r.Until != 0 {
-			row.Until = &r.Until
-		}
-		o.Terms = append(o.Terms, row)
-	}
-	return o
+	return JSON{agreed.JSON(t.Rows), append([]Contradiction{}, t.Contradictions...), t.Past}
 }

@@ -3,6 +3,7 @@ package inforce
 import (
 	"slices"
 
+	"github.com/parley-sim/parley/node/agreed"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/internal/meaning"
 )
@@ -18,7 +19,7 @@ type comparer struct {
 }
 
 func newComparer(charter *terms.Charter, drafts Drafts) *comparer {
-	return &comparer{drafts, termOrder(charter), map[string]meaning.Meaning{}}
+	return &comparer{drafts, agreed.TermOrder(charter), map[string]meaning.Meaning{}}
 }
 
 func (c *comparer) differingTerms(a, b *terms.PlanView) (ids []string) {

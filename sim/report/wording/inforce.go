@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/parley-sim/parley/node/agreed"
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
@@ -127,7 +128,7 @@ func (w Words) TableOf(plans []terms.PlanView) inforce.Table {
 }
 
 // endOfRow words the column UNTIL.
-func (w Words) endOfRow(r *inforce.Row) string {
+func (w Words) endOfRow(r *agreed.Row) string {
 	switch {
 	case len(r.While) > 0:
 		condition := "as long as " + w.Condition(terms.Condition{Any: r.While})

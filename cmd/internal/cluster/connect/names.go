@@ -152,7 +152,7 @@ func PlansFor(ctx context.Context, e *console.Env, c *cli.Context, s *Session, w
 	ctx, cancel := context.WithTimeout(ctx, LookUpTime)
 	defer cancel()
 	for i := 0; i < len(reads) && !isFound; i++ {
-		state, err := s.LookUp(ctx, reads[i])
+		state, err := s.LookUp(ctx, word, reads[i])
 		if err != nil {
 			break
 		}

@@ -8,7 +8,6 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/cmd/internal/cluster/notes"
-	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/host"
 	"github.com/parley-sim/parley/node/record"
@@ -129,8 +128,8 @@ type lostMove struct {
 }
 
 // lostMoves returns, by plan, the timely answers and offers that a failure has kept from the record, unless a later
-// answer or text has replaced them.
-func (s *Session) lostMoves(ctx context.Context, plans []terms.PlanView) map[string][]lostMove {
+// answer or text has replaced them. The entries are an excerpt that explains the plans.
+func (s *Session) lostMoves(plans []terms.PlanView, entries []terms.Entry) map[string][]lostMove {
 	var all []notes.Note
 	if folder := NotesFolder(s.Config); folder != "" {
 		all, _ = notes.Read(folder) // those that can be read are still true
@@ -139,13 +138,12 @@ func (s *Session) lostMoves(ctx context.Context, plans []terms.PlanView) map[str
 		isOnText := n.Move != nil && (n.Move.IsAnswer() || n.Move.Verb == terms.VerbAmend || n.Move.Verb == terms.VerbPropose)
 		return isOnText && !n.IsRefused() && slices.ContainsFunc(plans, func(v terms.PlanView) bool { return v.ID == n.Move.Plan })
 	}
-	var entries []terms.Entry
-	take := func(x *terms.Entry) error {
-		entries = append(entries, *x)
+	if !slices.ContainsFunc(all, isOnPlans) {
 		return nil
 	}
-	if !slices.ContainsFunc(all, isOnPlans) || s.EachMove(ctx, 1, node.Local, take) != nil {
-		return nil
+	for i := range all { // from here on, lengths count the entries of the excerpt
+		n := &all[i]
+		n.Length = uint64(len(UpTo(entries, n.Length))) + n.Length - min(n.Length, LastMove(entries))
 	}
 	lost := map[string][]lostMove{}
 	for _, n := range notes.Place(all, entries) {
@@ -157,7 +155,7 @@ func (s *Session) lostMoves(ctx context.Context, plans []terms.PlanView) map[str
 			lost[n.Move.Plan] = slices.DeleteFunc(lost[n.Move.Plan], isOwnVote)
 		case !isReplaced(n.Move, entries[n.Length:]):
 			wasAdopted := slices.ContainsFunc(entries[:n.Length], func(x terms.Entry) bool { return adopts(&x, n.Move.Plan) })
-			hasNumber := func(x terms.Entry) bool { return x.Move.Capital == n.Move.Capital && x.Move.Number == n.Move.Number }
+			hasNumber := func(x terms.Entry) bool { return x.Move.Capital == n.Move.Capital && x.Move.Number >= n.Move.Number }
 			isUnknown := n.Move.Number != 0 && !slices.ContainsFunc(entries, hasNumber)
 			lost[n.Move.Plan] = append(lost[n.Move.Plan], lostMove{n.Move, wasAdopted && mayAnswerExtension(n.Move), isUnknown})
 		}

@@ -97,10 +97,10 @@ func readAnyPlan(ctx context.Context, e *console.Env, c *cli.Context, s *Session
 	return a, err
 }
 
-// readPlanForNobody takes a plan from the whole state. The session has the keys of all capitals, so
+// readPlanForNobody takes a plan from the state. The session has the keys of all capitals, so
 // the node that was asked for this one plan would note that its own capital has read it.
 func (s *Session) readPlanForNobody(ctx context.Context, id string) (api.PlanAnswer, error) {
-	state, err := s.Reader.State(ctx, s.Consistency)
+	state, err := s.Reader.StateFor(ctx, id, s.Consistency)
 	if err != nil {
 		return api.PlanAnswer{}, err
 	}
@@ -147,7 +147,7 @@ func (s *Session) VersionForAll(ctx context.Context, id string) int {
 	}
 	ctx, cancel := context.WithTimeout(ctx, LookUpTime)
 	defer cancel()
-	state, _ := s.latestReader().State(ctx, node.Local) // if no node answers, the move will say so
+	state, _ := s.latestReader().StateFor(ctx, id, node.Local) // if no node answers, the move will say so
 	held := append(console.NamesOf(s.Configs, func(x *host.Config) string { return x.Capital }), s.unusableCapitals()...)
 	isElsewhere := func(x api.CapitalView) bool { return !x.Expelled && !slices.Contains(held, x.ID) }
 	if slices.ContainsFunc(state.Capitals, isElsewhere) {

@@ -53,13 +53,14 @@ func TellPlans(ctx context.Context, e *console.Env, c *cli.Context, s *Session, 
 		return ToldPlans{}, err
 	}
 	words := s.Words(charter)
-	incidents, err := s.TellRecord(ctx, words, plans)
+	excerpt, err := s.TellRecord(ctx, words, plans)
 	if err != nil {
 		return ToldPlans{}, err
 	}
 	network := s.lazyNetwork(c, n)
 	words = words.WithAdviser(adviser{s, network})
-	lost, asJSON := s.lostMoves(ctx, plans), []any{}
+	lost, asJSON := s.lostMoves(plans, excerpt), []any{}
+	incidents := slices.DeleteFunc(slices.Clone(excerpt), func(x terms.Entry) bool { return x.Move.Incident == "" })
 	var blocks []string
 	for i := range plans {
 		asJSON = append(asJSON, report.PlanJSON(words, &plans[i]))
@@ -115,29 +116,27 @@ func TermsText(ctx context.Context, e *console.Env, c *cli.Context, s *Session,
 	return words.WithWaitingReplacements(table, plans).Text(e.Style(c)), table.JSON(), nil
 }
 
-// TellRecord gives words the record, since a tally does not tell a consent from a silence. It returns
-// the moves about reported incidents: some denials came too late for the rules, and only the record has them.
-func (s *Session) TellRecord(ctx context.Context, words wording.Words, plans []terms.PlanView) (incidents []terms.Entry, err error) {
+// TellRecord gives words the moves about some plans, since a tally does not tell a consent from a silence.
+// It returns that excerpt of the record.
+func (s *Session) TellRecord(ctx context.Context, words wording.Words, plans []terms.PlanView) (excerpt []terms.Entry, err error) {
 	if len(plans) == 0 {
 		return nil, nil
 	}
-	next := uint64(1)
-	take := func(x *terms.Entry) error {
-		words.Take(x)
-		if next++; x.Move.Incident != "" {
-			incidents = append(incidents, *x)
-		}
-		return nil
-	}
 	latest := *s
 	latest.Reader = s.latestReader()
-	err = latest.EachMove(ctx, next, node.Local, take)   // status must work without a leader
-	if err == nil && withoutDraft(words, plans) != nil { // another node has sent the plans
-		limited, cancel := context.WithTimeout(ctx, LookUpTime)
-		defer cancel()
-		_ = s.EachMove(limited, next, node.Linearizable, take) // otherwise there is a partialNote
+	if excerpt, err = latest.Excerpt(ctx, FocusOn(plans...), node.Local); err != nil { // status must work without a leader
+		return nil, err
 	}
-	return incidents, err
+	for i := range excerpt {
+		words.Take(&excerpt[i])
+	}
+	if taken := len(excerpt); withoutDraft(words, plans) != nil { // another node has sent the plans
+		excerpt = s.WithNewest(ctx, FocusOn(plans...), excerpt) // otherwise there is a partialNote
+		for i := range excerpt[taken:] {
+			words.Take(&excerpt[taken+i])
+		}
+	}
+	return excerpt, nil
 }
 
 // withoutDraft lists the plans whose present version is newer than the record that words have taken.
@@ -168,7 +167,7 @@ func (s *Session) VoteNote(ctx context.Context, m *terms.Move) string {
 	defer cancel()
 	words := wording.WordsForCommands(s.Charter)
 	ahead, reader := s.FurthestNode(ctx)
-	state, _ := reader.State(ctx, node.Local) // unlike the plan alone, this does not count as having read the text
+	state, _ := reader.StateFor(ctx, m.Plan, node.Local) // unlike the plan alone, this does not count as having read the text
 	plan, found := PlanIn(&state, m.Plan)
 	now := terms.Instant(host.Skip{Seconds: ahead.SkippedSeconds}.Now().Unix())
 	switch {

@@ -74,9 +74,16 @@ func ScenarioOf(e *console.Env, c *cli.Context, s *Session) (*model.Scenario, er
 }
 
 // LookUp reads the state for the names in it, and notes when the move has begun to wait for a leader.
-func (s *Session) LookUp(ctx context.Context, consistency node.Consistency) (api.State, error) {
+// If plan is the id of a plan, the state may lack the others.
+func (s *Session) LookUp(ctx context.Context, plan string, consistency node.Consistency) (api.State, error) {
 	if consistency != node.Local && s.HeldSince.IsZero() {
 		s.HeldSince = time.Now()
+	}
+	if plan != "" {
+		state, err := s.Reader.StateFor(ctx, plan, consistency)
+		if err != nil || len(state.Plans) > 0 {
+			return state, err
+		}
 	}
 	return s.Reader.State(ctx, consistency)
 }
@@ -91,23 +98,6 @@ func OfferOf(m *terms.Move) []terms.Setting {
 		return m.Draft.Terms
 	}
 	return m.Set
-}
-
-// EachMove calls show with the moves of the record, from a number on.
-func (s *Session) EachMove(ctx context.Context, from uint64, consistency node.Consistency, show func(*terms.Entry) error) error {
-	for from > 0 {
-		page, err := s.pageFrom(ctx, from, consistency)
-		if err != nil {
-			return err
-		}
-		for i := range page.Entries {
-			if err := show(&page.Entries[i]); err != nil {
-				return err
-			}
-		}
-		from = page.Next
-	}
-	return nil
 }
 
 // ScenarioIn returns the scenario in the folder of a conference or of a capital, or nil if it cannot be read.

@@ -85,7 +85,7 @@ var DefaultWait = 10 * time.Second
 // ClusterFlags returns the flags in the parameter "more", and adds the flags of TargetFlags, --wait
 // and --json.
 func ClusterFlags(more ...cli.Flag) []cli.Flag {
-	return slices.Concat(more, TargetFlags(false), []cli.Flag{console.TimeFlag("wait", "give up after `TIME`",
+	return slices.Concat(more, TargetFlags(false), []cli.Flag{console.TimeFlag("wait", "give up after waiting `TIME` for a node",
 		DefaultWait), console.JSONFlag()})
 }
 
@@ -97,7 +97,7 @@ func ReadFlags(more ...cli.Flag) []cli.Flag {
 		console.BoolFlag("local", "read one node's copy without asking the leader; may be stale"))...)
 }
 
-// clusterAction is what a command for a cluster does. ctx ends after the time of --wait.
+// clusterAction is what a command for a cluster does. ctx limits its waits to the time of --wait.
 type clusterAction func(ctx context.Context, c *cli.Context, s *Session) error
 
 // InCluster returns the action of a command that makes no move for a capital: it only reads, or
@@ -145,6 +145,9 @@ func withSession(makesMove bool, f clusterAction) cli.ActionFunc {
 		}
 		ctx, cancel := context.WithTimeout(c.Context, s.waitTime(c, makesMove))
 		defer cancel()
+		if canUseDisk || c.Command.Name == "status" || c.Command.Name == "record" { // a long answer and a slow reader take any time
+			ctx = api.WithWait(c.Context, s.waitTime(c, makesMove))
+		}
 		if err == nil && makesMove {
 			s.Charter, err = s.readCharter(ctx)
 		}

@@ -21,7 +21,7 @@ func storedReader(b *record.Backup, capital string) *api.Client {
 	return api.NewClient(&http.Client{Transport: &storedTransport{info, b.State}}, "file://")
 }
 
-// storedTransport answers the requests of record, plan and plans from memory, except those of [Session.pageFrom].
+// storedTransport answers the requests of plan, plans and terms from memory, except those for moves.
 type storedTransport struct {
 	info  api.ReadInfo
 	state *terms.State
@@ -43,6 +43,8 @@ func (t *storedTransport) answer(q *http.Request) any {
 	switch q.URL.Path {
 	case "/v1/charter":
 		return api.CharterAnswer{ReadInfo: t.info, Charter: t.state.Charter()}
+	case "/v1/terms":
+		return api.TermList{ReadInfo: t.info, Plans: t.state.LastingAgreements()}
 	case "/v1/state":
 		return api.State{ReadInfo: t.info, Plans: t.state.Plans(), Pledges: t.state.Pledges()}
 	}
@@ -55,7 +57,7 @@ func (t *storedTransport) answer(q *http.Request) any {
 // pageFrom reads moves of the record, from a number on. A stored record is not sent through JSON, which would be slow.
 func (s *Session) pageFrom(ctx context.Context, from uint64, consistency node.Consistency) (api.Page, error) {
 	if s.fromDisk == nil {
-		return s.Reader.Record(ctx, from, 0, consistency)
+		return s.Reader.Record(ctx, from, api.DefaultLimits().PageEntries, consistency)
 	}
 	entries := s.fromDisk.Entries()
 	return api.Page{Entries: entries[min(from-1, uint64(len(entries))):]}, ctx.Err()

@@ -39,7 +39,7 @@ func (s *Session) ReadCure(ctx context.Context, plan string) string {
 	if err != nil || len(ExpelledOf(list.Capitals)) == 0 {
 		return ""
 	}
-	state, _ := s.Reader.State(ctx, s.Consistency) // unlike the plan alone, this does not count as having read the text
+	state, _ := s.Reader.StateFor(ctx, plan, s.Consistency) // unlike the plan alone, this does not count as having read the text
 	v, found := PlanIn(&state, plan)
 	charter := CharterForNewPlans(ctx, reader, list)
 	if !found || v.Outcome != terms.Open || charter == nil {

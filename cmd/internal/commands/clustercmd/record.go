@@ -56,25 +56,29 @@ func RecordCommand(e *console.Env) *cli.Command {
 }
 
 func recordOfCluster(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session) error {
-	show, from, err := movePrinter(ctx, e, c, s, max(c.Uint64("from"), 1))
-	if err != nil {
+	from := max(c.Uint64("from"), 1)
+	show, err := movePrinter(ctx, e, c, s, from)
+	switch {
+	case err != nil:
 		return err
+	case c.Bool("json"):
+		return s.EachMove(ctx, from, s.Consistency, show)
 	}
-	return s.EachMove(ctx, from, s.Consistency, show)
+	return s.EachMoveExplained(ctx, from, show)
 }
 
-// movePrinter returns a function that prints the moves from some number on, and the first move that it must get.
-func movePrinter(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session,
-	from uint64) (show func(*terms.Entry) error, first uint64, err error) {
+// movePrinter returns a function that prints the moves from some number on. Without --json, it must first get the
+// earlier moves that explain them.
+func movePrinter(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, from uint64) (func(*terms.Entry) error, error) {
 	if c.Bool("json") {
 		lines := json.NewEncoder(e.Stdout)
-		return func(x *terms.Entry) error { return lines.Encode(x) }, from, nil
+		return func(x *terms.Entry) error { return lines.Encode(x) }, nil
 	}
 	charter, err := s.ReadCharter(ctx)
 	if err != nil {
-		return nil, 0, err
+		return nil, err
 	}
-	return report.RecordWriterFrom(s.Words(charter), e.Stdout, from, e.Style(c)), 1, nil
+	return report.RecordWriterFrom(s.Words(charter), e.Stdout, from, e.Style(c)), nil
 }
 
 // isScenario tells a scenario from a backup. What is neither counts as a damaged backup, unless it is named like a scenario.

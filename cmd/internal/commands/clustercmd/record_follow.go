@@ -11,6 +11,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"
 )
 
@@ -89,8 +90,11 @@ func (f *follower) followCluster(limited context.Context, c *cli.Context, s *con
 		f.folder, f.holding = s.Given, holdingOf(s.Given)
 	}
 	if f.show == nil {
-		if f.show, f.next, err = movePrinter(limited, f.e, c, s, from); err != nil {
+		if f.show, err = movePrinter(limited, f.e, c, s, from); err != nil {
 			return err
+		}
+		if f.next = from; !c.Bool("json") {
+			f.next = f.catchUp(limited, s, from)
 		}
 	}
 	var watching sync.WaitGroup
@@ -105,6 +109,18 @@ func (f *follower) followCluster(limited context.Context, c *cli.Context, s *con
 		f.next = x.Result.Sequence + 1
 		return f.show(x)
 	})
+}
+
+// catchUp gives show what explains the moves from a number on, as far as a node has it. It returns the move that must come next.
+func (f *follower) catchUp(ctx context.Context, s *connect.Session, from uint64) uint64 {
+	if from == 1 {
+		return 1
+	}
+	excerpt, _ := s.Excerpt(ctx, record.Focus{All: true}, node.Local) // the stream has the rest
+	for _, x := range connect.UpTo(excerpt, from-1) {
+		_ = f.show(&x) // it prints nothing yet
+	}
+	return min(from, connect.LastMove(excerpt)+1)
 }
 
 // watch returns when the folder has changed. Until then, it says if no node answers.

@@ -15,26 +15,18 @@ import (
 	"github.com/parley-sim/parley/sim/text"
 )
 
-// maxMovesRead is the longest record that a plain status reads to count the votes.
-const maxMovesRead = 2_000
-
-const recordUnread = "the record could not be read"
-
 // planLines writes a line for each plan. It cannot fail, because the table of nodes must always be printed.
 func planLines(ctx context.Context, s *connect.Session, st *host.ConferenceStatus, style report.Options) string {
 	if len(st.Plans) == 0 {
 		return "No plan has been proposed.\n"
 	}
-	if connect.Furthest(st.Capitals).Sequence > maxMovesRead {
-		return outcomeLines(s, st.Plans, "the record is too long")
-	}
 	charter, err := s.ReadCharter(ctx)
 	if err != nil {
-		return outcomeLines(s, st.Plans, recordUnread)
+		return outcomeLines(s, st.Plans)
 	}
 	words, page := s.Words(charter), text.NewPage(style)
 	if _, err := s.TellRecord(ctx, words, st.Plans); err != nil {
-		return outcomeLines(s, st.Plans, recordUnread)
+		return outcomeLines(s, st.Plans)
 	}
 	for i := range st.Plans {
 		page.Para(text.Plain, "", "  ", report.PlanLine(words, &st.Plans[i]))
@@ -43,7 +35,7 @@ func planLines(ctx context.Context, s *connect.Session, st *host.ConferenceStatu
 }
 
 // outcomeLines says about each plan only what needs no record.
-func outcomeLines(s *connect.Session, plans []terms.PlanView, reason string) (lines string) {
+func outcomeLines(s *connect.Session, plans []terms.PlanView) (lines string) {
 	for _, v := range plans {
 		state := strings.ToUpper(string(v.Outcome))
 		if v.Agreement != nil {
@@ -54,7 +46,7 @@ func outcomeLines(s *connect.Session, plans []terms.PlanView, reason string) (li
 		}
 		lines += fmt.Sprintf("%s v%d: %s\n", text.OneLine(v.ID), v.Version, state)
 	}
-	return lines + "Votes are not shown, because " + reason + ". Run " + s.Command("plans") + ".\n"
+	return lines + "Votes are not shown, because the record could not be read. Run " + s.Command("plans") + ".\n"
 }
 
 // readPlans sets the plans for --json, and returns their text for --verbose.
@@ -71,5 +63,5 @@ func (shown *shownStatus) readPlans(ctx context.Context, e *console.Env, c *cli.
 			shown.Plans = append(shown.Plans, report.PlanJSONOfCharter(charter, &st.Plans[i]))
 		}
 	}
-	return outcomeLines(s, st.Plans, recordUnread)
+	return outcomeLines(s, st.Plans)
 }

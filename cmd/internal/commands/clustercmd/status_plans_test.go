@@ -14,22 +14,14 @@ import (
 )
 
 func TestPlanLinesWithoutTheRecord(t *testing.T) {
-	for moves, want := range map[uint64]string{maxMovesRead: "could not be read", maxMovesRead + 1: "is too long"} {
-		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, q *http.Request) {
-			if moves > maxMovesRead {
-				t.Errorf("status requested %s for a long record", q.URL)
-			}
-			w.WriteHeader(http.StatusServiceUnavailable)
-		}))
-		t.Cleanup(server.Close)
-		s := &connect.Session{Config: &host.Config{}, Reader: api.NewClient(server.Client(), server.URL)}
-		st := &host.ConferenceStatus{
-			Capitals: []host.Machine{{Sequence: moves}},
-			Plans:    []terms.PlanView{{ID: "truce", Version: 2, Outcome: terms.Open}},
-		}
-		got := planLines(t.Context(), s, st, report.Options{})
-		if !strings.HasPrefix(got, "truce v2: OPEN\n") || !strings.Contains(got, want) {
-			t.Errorf("%d moves: got %q, want the outcome and %q", moves, got, want)
-		}
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.WriteHeader(http.StatusServiceUnavailable)
+	}))
+	t.Cleanup(server.Close)
+	s := &connect.Session{Config: &host.Config{}, Reader: api.NewClient(server.Client(), server.URL)}
+	st := &host.ConferenceStatus{Plans: []terms.PlanView{{ID: "truce", Version: 2, Outcome: terms.Open}}}
+	got := planLines(t.Context(), s, st, report.Options{})
+	if !strings.HasPrefix(got, "truce v2: OPEN\n") || !strings.Contains(got, "could not be read") {
+		t.Errorf("got %q, want the outcome and the cause", got)
 	}
 }

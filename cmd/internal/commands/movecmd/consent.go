@@ -77,7 +77,7 @@ func confirmText(ctx context.Context, e *console.Env, c *cli.Context, s *connect
 	if err != nil {
 		return false, err
 	}
-	record, err := newestRecord(ctx, s)
+	record, err := newestRecord(ctx, s, m)
 	if err != nil {
 		return false, err
 	}
@@ -139,9 +139,9 @@ func questionFor(verb terms.Verb, who string) string {
 func latestPlan(ctx context.Context, s *connect.Session, id string) (plan terms.PlanView, found bool) {
 	limited, cancel := context.WithTimeout(ctx, connect.LookUpTime)
 	defer cancel()
-	state, err := s.Reader.State(limited, node.Linearizable)
+	state, err := s.Reader.StateFor(limited, id, node.Linearizable)
 	if err != nil {
-		state, _ = s.Reader.State(ctx, node.Local) // if no node answers, the move will say so
+		state, _ = s.Reader.StateFor(ctx, id, node.Local) // if no node answers, the move will say so
 	}
 	return connect.PlanIn(&state, id)
 }

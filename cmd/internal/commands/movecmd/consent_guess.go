@@ -7,23 +7,21 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node"
+	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report/wording"
 )
 
-// newestRecord returns the record of any node, and what the leader adds to it if one answers soon.
-func newestRecord(ctx context.Context, s *connect.Session) (record []terms.Entry, err error) {
-	take := func(x *terms.Entry) error {
-		record = append(record, *x)
-		return nil
-	}
-	if err := s.EachMove(ctx, 1, node.Local, take); err != nil {
+// focusOn returns the focus on the plan or the step of a move.
+func focusOn(m *terms.Move) record.Focus { return record.FocusOn(terms.Entry{Move: *m}) }
+
+// newestRecord returns the moves on the subject of a move that any node has, and those that the leader adds if one answers soon.
+func newestRecord(ctx context.Context, s *connect.Session, m *terms.Move) ([]terms.Entry, error) {
+	excerpt, err := s.Excerpt(ctx, focusOn(m), node.Local)
+	if err != nil {
 		return nil, err
 	}
-	limited, cancel := context.WithTimeout(ctx, connect.LookUpTime)
-	defer cancel()
-	_ = s.EachMove(limited, uint64(len(record))+1, node.Linearizable, take)
-	return record, nil
+	return s.WithNewest(ctx, focusOn(m), excerpt), nil
 }
 
 // changesOf says how a plan has come to a version: whether it was proposed again, and who has changed what since.

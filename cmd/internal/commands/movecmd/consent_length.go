@@ -76,7 +76,7 @@ func requestsText(s *connect.Session, requests []*terms.Move) (lines string) {
 // confirmLength is confirmText for an extension. It writes the length that was shown into the move.
 func confirmLength(ctx context.Context, e *console.Env, c *cli.Context, s *connect.Session, m *terms.Move,
 	who string) (asked bool, err error) {
-	record, _ := newestRecord(ctx, s) // if no node answers, the move will say so
+	record, _ := newestRecord(ctx, s, m) // if no node answers, the move will say so
 	requests := lengthsAsked(record, m)
 	if len(requests) < 2 {
 		return false, nil
@@ -93,23 +93,18 @@ func confirmLength(ctx context.Context, e *console.Env, c *cli.Context, s *conne
 // chooseLength writes a length into a move that has none, so that the move cannot agree to a later request.
 // It returns a console.Failure if the view does not tell which length is meant.
 func chooseLength(ctx context.Context, c *cli.Context, s *connect.Session, own *api.Client, view *ownView, m *terms.Move) error {
-	var record []terms.Entry
-	for from := uint64(1); from > 0; {
-		page, err := own.Record(ctx, from, 0, node.Local)
-		if err != nil {
-			return err
-		}
-		record, from = append(record, page.Entries...), page.Next
+	record, err := connect.ReadExcerpt(ctx, own, focusOn(m), node.Local, nil)
+	if err != nil {
+		return err
 	}
-	isRetried := func(x terms.Entry) bool { return x.Move.Capital == m.Capital && x.Move.Number == c.Uint64("number") }
-	if at := slices.IndexFunc(record, isRetried); at >= 0 {
-		m.For, m.Until = record[at].Move.For, record[at].Move.Until
+	if retried := retriedIn(record, c, m); retried != nil {
+		m.For, m.Until = retried.For, retried.Until
 		return nil
 	}
 	if view.err != nil {
 		return view.err
 	}
-	record = record[:min(uint64(len(record)), view.state.Sequence)]
+	record = connect.UpTo(record, view.state.Sequence)
 	refuse := func(format string, args ...any) error {
 		return &console.Failure{Status: sim.StatusFailed, Text: "extend: nothing was sent for " + m.Capital + ", because " + fmt.Sprintf(format, args...)}
 	}
@@ -144,17 +139,11 @@ func needsVersionOfVote(s *connect.Session, m *terms.Move) bool {
 // A request that names it cannot extend the agreement by arriving late.
 // A move that is retried keeps the version that it was recorded with.
 func versionOfVote(ctx context.Context, c *cli.Context, s *connect.Session, view *ownView, m *terms.Move) int {
-	var retried *terms.Move
 	if c.IsSet("number") {
-		_ = s.EachMove(ctx, 1, node.Local, func(x *terms.Entry) error { // if no node answers, the move will say so
-			if x.Move.Capital == m.Capital && x.Move.Number == c.Uint64("number") {
-				retried = new(x.Move)
-			}
-			return nil
-		})
-	}
-	if retried != nil {
-		return retried.Version
+		record, _ := s.Excerpt(ctx, focusOn(m), node.Local) // if no node answers, the move will say so
+		if retried := retriedIn(record, c, m); retried != nil {
+			return retried.Version
+		}
 	}
 	plan, found := connect.PlanIn(&view.state, m.Plan)
 	if !found {
@@ -164,4 +153,14 @@ func versionOfVote(ctx context.Context, c *cli.Context, s *connect.Session, view
 		return plan.Version
 	}
 	return 0
+}
+
+// retriedIn returns the move that --number names, or nil.
+func retriedIn(record []terms.Entry, c *cli.Context, m *terms.Move) *terms.Move {
+	for i := range record {
+		if x := &record[i].Move; x.Capital == m.Capital && x.Number == c.Uint64("number") {
+			return x
+		}
+	}
+	return nil
 }

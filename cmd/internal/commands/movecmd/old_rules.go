@@ -66,20 +66,24 @@ func newRehearsal() *rehearsal {
 	return &rehearsal{state: terms.New(terms.Options{Verify: func(*terms.Submission, []byte) bool { return true }})}
 }
 
-// rehearse replays the record. It returns nil if no plan is open.
+// rehearse replays the moves on the open plans. It returns nil if there is none.
 func rehearse(ctx context.Context, s *connect.Session) (*rehearsal, error) {
 	now, err := s.Reader.State(ctx, node.Local)
-	if err != nil || !slices.ContainsFunc(now.Plans, func(v terms.PlanView) bool { return v.Outcome == terms.Open }) {
+	if err != nil {
+		return nil, err
+	}
+	open := slices.DeleteFunc(now.Plans, func(v terms.PlanView) bool { return v.Outcome != terms.Open })
+	if len(open) == 0 {
+		return nil, nil
+	}
+	excerpt, err := s.Excerpt(ctx, connect.FocusOn(open...), node.Local)
+	if err != nil {
 		return nil, err
 	}
 	r := newRehearsal()
-	err = s.EachMove(ctx, 1, node.Local, func(x *terms.Entry) error {
-		r.state.Apply(&x.Move)
-		r.last = x.Move
-		return nil
-	})
-	if err != nil {
-		return nil, err
+	for i := range excerpt {
+		r.state.Follow(&excerpt[i])
+		r.last = excerpt[i].Move
 	}
 	return r, nil
 }

@@ -12,14 +12,12 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cluster/connect"
 	"github.com/parley-sim/parley/node"
 	"github.com/parley-sim/parley/node/api"
+	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/text"
 )
-
-// mostRetold is the longest record that is read for the row of one move.
-const mostRetold = 10_000
 
 // answerText returns the row of a move, after the word that scripts read.
 func answerText(e *console.Env, c *cli.Context, s *connect.Session, m *terms.Move, a *api.MoveAnswer) string {
@@ -60,25 +58,27 @@ func answerText(e *console.Env, c *cli.Context, s *connect.Session, m *terms.Mov
 	return row + notes.String()
 }
 
-// recordUpTo returns the record that ends with a move. If the row needs no more, or the rest cannot be read at once,
-// it returns only that move.
+// recordUpTo returns an excerpt of the record that explains a move, and ends with it. If the row needs no more, or the
+// rest cannot be read at once, it returns only that move.
 func recordUpTo(ctx context.Context, s *connect.Session, m *terms.Move, a *api.MoveAnswer) []terms.Entry {
 	own := terms.Entry{Index: a.Index, Move: *m, Result: a.Result}
 	own.Move.Version = cmp.Or(a.Version, m.Version)
-	if m.Verb == terms.VerbSay && len(a.Events) == 0 || a.Sequence > mostRetold {
+	if m.Verb == terms.VerbSay && len(a.Events) == 0 {
 		return []terms.Entry{own}
 	}
-	ctx, cancel := context.WithTimeout(ctx, 2*connect.LookUpTime)
-	defer cancel()
-	var record []terms.Entry
-	for from, consistency := s.OwnInterface(), node.Local; uint64(len(record)) < a.Sequence; {
-		page, err := from.Record(ctx, uint64(len(record))+1, 0, consistency)
-		if err != nil || len(page.Entries) == 0 && consistency != node.Local {
-			return []terms.Entry{own}
-		}
-		if record = append(record, page.Entries...); page.Next == 0 { // its node may not have applied the move yet
-			from, consistency = s.Reader, node.Linearizable
-		}
+	ctx = api.WithWait(ctx, 2*connect.LookUpTime)
+	from, consistency := s.OwnInterface(), node.Local
+	page, err := from.Record(ctx, a.Sequence, 1, consistency)
+	if err == nil && len(page.Entries) == 0 { // its node has not applied the move yet
+		from, consistency = s.Reader, node.Linearizable
+		page, err = from.Record(ctx, a.Sequence, 1, consistency)
 	}
-	return record[:a.Sequence]
+	if err != nil || len(page.Entries) == 0 {
+		return []terms.Entry{own}
+	}
+	excerpt, err := connect.ReadExcerpt(ctx, from, record.FocusOnEffects(page.Entries[0]), consistency, nil)
+	if err != nil {
+		return []terms.Entry{own}
+	}
+	return append(connect.UpTo(excerpt, a.Sequence-1), page.Entries[0])
 }
