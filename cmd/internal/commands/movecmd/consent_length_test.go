@@ -61,9 +61,9 @@ func TestAnExtensionAgreesOnlyToWhatItsNodeHadAtTheStart(t *testing.T) {
 		"a step with a request": {move: terms.Move{Step: "guns"}, want: 3 * day,
 			plan: terms.PlanView{Agreement: &terms.Agreement{Delays: []terms.Delay{{Step: "guns", For: threeDays}}}}},
 	} {
-		record := []terms.Entry{{Move: terms.Move{Verb: terms.VerbPropose, Plan: "truce", Draft: &c.draft}}}
+		record := []terms.Entry{{Move: terms.Move{Verb: terms.VerbPropose, Plan: "truce", Draft: &c.draft}, Result: terms.Result{Sequence: 1}}}
 		for _, request := range append(c.requests, ask(3650*day)) {
-			record = append(record, terms.Entry{Move: request})
+			record = append(record, terms.Entry{Move: request, Result: terms.Result{Sequence: uint64(len(record) + 1)}})
 		}
 		c.plan.ID, c.move.Capital, c.move.Verb, c.move.Plan = "truce", "north", terms.VerbExtend, "truce"
 		own := isolatedNode(t, api.State{ReadInfo: api.ReadInfo{Sequence: uint64(len(record) - 1)}, Plans: []terms.PlanView{c.plan}}, record)

@@ -1,4 +1,4 @@
-package check_test
+package report_test
 
 import (
 	"encoding/json"
@@ -10,29 +10,29 @@ import (
 
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/check"
 	"github.com/parley-sim/parley/sim/report"
 	"github.com/parley-sim/parley/sim/report/wording"
+	"github.com/parley-sim/parley/sim/simtest/grown"
+	"github.com/parley-sim/parley/sim/simtest/reporttest"
 )
 
 // A command reads only an excerpt of the record, and must print what it would with the whole.
 func TestAnExcerptTellsWhatTheRecordTells(t *testing.T) {
-	seeds := 30
+	seeds := 12
 	if testing.Short() {
-		seeds = 4
+		seeds = 2
 	}
 	for seed := range seeds {
-		for kind, whole := range map[string][]terms.Entry{"random": check.RandomRecord(seed), "open agenda": openTalks(uint64(seed), 80)} {
-			if whole == nil {
-				continue
-			}
-			r, moves, state := rand.New(rand.NewPCG(uint64(seed), 0)), record.MovesOf(whole), replay(whole)
+		recordOf := func(file string) []terms.Entry { return reporttest.Play(t, reporttest.Parse(t, file)).Report.Record }
+		for kind, whole := range map[string][]terms.Entry{"open agenda": openTalks(uint64(seed), 80),
+			"several": recordOf(grown.SeveralWithoutFaults(uint64(seed))), "eventful": recordOf(grown.Eventful(uint64(seed)))} {
+			r, moves, state := rand.New(rand.NewPCG(uint64(seed), 0)), record.MovesOf(whole), stateAfter(whole)
 			compare := func(what string, f record.Focus, rest []terms.Entry, tell func([]terms.Entry) string) {
 				before := len(whole) - len(rest)
 				if len(rest) > 0 {
 					before = int(rest[0].Result.Sequence) - 1
 				}
-				want, got := tell(slices.Concat(whole[:before], rest)), tell(append(excerpt(moves, f, before), rest...))
+				want, got := tell(slices.Concat(whole[:before], rest)), tell(append(excerptOf(moves, f, before), rest...))
 				if got != want {
 					t.Fatalf("seed %d, %s, %s: the excerpt gives\n%s\nbut the record gives\n%s", seed, kind, what, got, want)
 				}
@@ -40,7 +40,7 @@ func TestAnExcerptTellsWhatTheRecordTells(t *testing.T) {
 			words := func() wording.Words { return wording.WordsForCommands(state.Charter()) }
 			for _, v := range state.Plans() {
 				compare("plan "+v.ID, record.Focus{Topics: []string{v.ID}}, nil, func(entries []terms.Entry) string {
-					return planText(words(), &v, entries)
+					return planInWords(words(), &v, entries)
 				})
 			}
 			for range 12 {
@@ -67,7 +67,7 @@ func TestAnExcerptTellsWhatTheRecordTells(t *testing.T) {
 
 func TestAnExcerptDoesNotGrowWithTheRecord(t *testing.T) {
 	lengthFor := func(plans int) int {
-		k := newTalks()
+		k := newOpenConference()
 		for i := range plans {
 			draft := &terms.Draft{Procedure: "talks", Terms: []terms.Setting{{Term: "buffer", Value: terms.Choice(fmt.Sprint(i))}}}
 			if i > 0 {
@@ -81,15 +81,15 @@ func TestAnExcerptDoesNotGrowWithTheRecord(t *testing.T) {
 			t.Fatalf("%d agreements last after %d moves", len(lasting), k.state.Sequence())
 		}
 		moves := record.MovesOf(k.record)
-		return len(excerpt(moves, record.FocusOnEffects(k.record[len(k.record)-1]), moves.Len())) +
-			len(excerpt(moves, record.Focus{Topics: []string{"p5"}}, moves.Len()))
+		return len(excerptOf(moves, record.FocusOnEffects(k.record[len(k.record)-1]), moves.Len())) +
+			len(excerptOf(moves, record.Focus{Topics: []string{"p5"}}, moves.Len()))
 	}
 	if short, long := lengthFor(20), lengthFor(200); short != long {
 		t.Errorf("the excerpts have %d entries with 20 plans, and %d with 200", short, long)
 	}
 }
 
-func excerpt(moves record.Moves, f record.Focus, before int) (entries []terms.Entry) {
+func excerptOf(moves record.Moves, f record.Focus, before int) (entries []terms.Entry) {
 	for place, e := range moves.Excerpt(f, 0) {
 		if place < before {
 			entries = append(entries, *e)
@@ -98,15 +98,15 @@ func excerpt(moves record.Moves, f record.Focus, before int) (entries []terms.En
 	return entries
 }
 
-func replay(entries []terms.Entry) *terms.State {
-	state := terms.New(terms.Options{})
+func stateAfter(entries []terms.Entry) *terms.State {
+	state := terms.New(terms.Options{Verify: func(*terms.Submission, []byte) bool { return true }})
 	for i := range entries {
 		state.Apply(&entries[i].Move)
 	}
 	return state
 }
 
-func planText(words wording.Words, v *terms.PlanView, entries []terms.Entry) string {
+func planInWords(words wording.Words, v *terms.PlanView, entries []terms.Entry) string {
 	for i := range entries {
 		words.Take(&entries[i])
 	}
@@ -116,26 +116,26 @@ func planText(words wording.Words, v *terms.PlanView, entries []terms.Entry) str
 	return b.String() + string(asJSON)
 }
 
-// talks is a conference with an open agenda, in which two of three capitals adopt a plan.
-type talks struct {
+// openConference is a conference with an open agenda, in which two of three capitals adopt a plan.
+type openConference struct {
 	state  *terms.State
 	record []terms.Entry
 }
 
-var capitals = []string{"a", "b", "c"}
+var threeCapitals = []string{"a", "b", "c"}
 
-func newTalks() *talks {
+func newOpenConference() *openConference {
 	charter := &terms.Charter{Conference: "talks", Start: 1_700_000_000, Edition: terms.EditionOpenAgenda.Latest(), Procedures: []terms.Procedure{{
-		Name: "talks", Stages: []terms.Stage{{Name: "vote", Members: capitals, Window: 9 * terms.Hour, Rule: terms.Rule{Kind: terms.RuleYes, N: 2}}}}}}
-	for _, id := range capitals {
+		Name: "talks", Stages: []terms.Stage{{Name: "vote", Members: threeCapitals, Window: 9 * terms.Hour, Rule: terms.Rule{Kind: terms.RuleYes, N: 2}}}}}}
+	for _, id := range threeCapitals {
 		charter.Capitals = append(charter.Capitals, terms.Capital{ID: id, Role: terms.Belligerent})
 	}
-	k := &talks{state: terms.New(terms.Options{})}
+	k := &openConference{state: terms.New(terms.Options{})}
 	k.make(terms.Move{Verb: terms.VerbCharter, Time: charter.Start, Charter: charter})
 	return k
 }
 
-func (k *talks) make(m terms.Move) {
+func (k *openConference) make(m terms.Move) {
 	m.Conference, m.Time = "talks", max(m.Time, k.state.Now())
 	if m.Capital != "" {
 		m.Number = k.state.LastNumber(m.Capital) + 1
@@ -147,14 +147,14 @@ func (k *talks) make(m terms.Move) {
 
 // openTalks makes many plans that share terms, and that replace, rival and require each other.
 func openTalks(seed uint64, moves int) []terms.Entry {
-	r, k, plans := rand.New(rand.NewPCG(seed, 1)), newTalks(), 0
+	r, k, plans := rand.New(rand.NewPCG(seed, 1)), newOpenConference(), 0
 	term := func() string { return fmt.Sprint("t", r.IntN(6)) }
 	text := func() []terms.Setting {
 		return []terms.Setting{{Term: term(), Value: terms.Choice(fmt.Sprint(r.IntN(3)))}}
 	}
 	recent := func() string { return fmt.Sprint("p", max(0, plans-1-r.IntN(3)*r.IntN(2))) }
 	for range moves {
-		m := terms.Move{Capital: capitals[r.IntN(3)], Time: k.state.Now().Add(terms.Duration(r.IntN(2)) * terms.Hour), Plan: recent(), Verb: terms.VerbConsent}
+		m := terms.Move{Capital: threeCapitals[r.IntN(3)], Time: k.state.Now().Add(terms.Duration(r.IntN(2)) * terms.Hour), Plan: recent(), Verb: terms.VerbConsent}
 		switch r.IntN(20) {
 		case 0, 1, 2, 3:
 			m.Verb, m.Plan = terms.VerbPropose, fmt.Sprint("p", plans)
