@@ -15,32 +15,23 @@ import (
 // inner indents what is said about one agreement.
 const inner = "  "
 
-// spokenFor returns the capitals in whose names a given key has made a move about a plan.
-func (p *Proof) spokenFor(t *Text) map[string]bool {
-	given := map[string]bool{}
-	for _, a := range t.ByGivenKey {
-		given[a.Capital] = true
-	}
-	for i, e := range p.backup.Entries() { // a refused answer is told, too
-		if e.Result.Refused && e.Move.Plan == t.Plan && p.givenBy[i] != nil {
-			given[e.Move.Capital] = true
-		}
-	}
-	return given
+// spokenFor reports whether a given key has made a move about a plan in a capital's name. A refused answer is told, too.
+func (p *Proof) spokenFor(t *Text, id string) bool {
+	return p.refusedGiven[seat{t.Plan, id}] || slices.ContainsFunc(t.ByGivenKey, func(a Act) bool { return a.Capital == id })
 }
 
-// describeText tells an agreement in the words of parley plans, and then what is signed of it.
-func (p *Proof) describeText(g *page, t *Text) {
+// describeText tells an agreement in the words of parley plans, and then what is signed of it. atEnd is from wordsAtEnd.
+func (p *Proof) describeText(g *page, atEnd wording.Words, t *Text) {
 	// The title is left out: its author could fill it with lines that look like those below.
 	g.add("", "Agreed: %s, version %d, at move %d. Status at the end of this record, according to the rules:",
 		exactPlanLabel(t.Plan), t.Version, t.AdoptedBy)
-	given := p.spokenFor(t)
-	charter := p.markedCharter(func(c *Capital) bool { return given[c.ID] })
+	charter := p.markedCharter(func(c *Capital) bool { return p.spokenFor(t, c.ID) })
+	atEnd.Charter = charter // it differs only in names, which the account does not use
 	view := p.provedView(t)
 	view.ID, view.Terms = planLabel(view.ID), nil // a mark must not get into an article that names a capital
 	view.Agreement = withExcerpts(*view.Agreement)
 	var b strings.Builder
-	_ = report.WritePlans(p.wordsAtEnd(charter, planLabel), &b, []terms.PlanView{view}, nil, g.style) // a Builder does not fail
+	_ = report.WritePlans(atEnd, &b, []terms.PlanView{view}, nil, g.style) // a Builder does not fail
 	g.Line(strings.TrimSuffix(b.String(), "\n"))
 	for _, s := range p.conductText(wording.WordsOf(charter).WithISODates(), t) {
 		g.add(inner+inner, "%s", s)
@@ -87,10 +78,18 @@ func (p *Proof) provedView(t *Text) terms.PlanView {
 
 // wordsAtEnd returns Words that have the account of the whole record, with each plan under the id
 // that label gives it. They know no comment of a move, and name no consent that is not proved.
+// It reads the whole record, so do not call it for each plan.
 func (p *Proof) wordsAtEnd(charter *terms.Charter, label func(string) string) wording.Words {
-	w := wording.WordsForCommands(charter).Omitting(func(plan, capital string) bool {
-		return slices.ContainsFunc(p.Agreed, func(t Text) bool { return label(t.Plan) == plan && !slices.Contains(t.Signed, capital) })
-	})
+	omitted := map[seat]bool{}
+	for i := range p.Agreed {
+		t := &p.Agreed[i]
+		for _, c := range p.Capitals {
+			if !slices.Contains(t.Signed, c.ID) {
+				omitted[seat{label(t.Plan), c.ID}] = true
+			}
+		}
+	}
+	w := wording.WordsForCommands(charter).Omitting(func(plan, capital string) bool { return omitted[seat{plan, capital}] })
 	for _, e := range p.backup.Entries() {
 		e.Move.Plan, e.Move.Text, e.Result.Events = label(e.Move.Plan), "", slices.Clone(e.Result.Events)
 		for i := range e.Result.Events {

@@ -9,22 +9,39 @@ import (
 // The rules take no denial once an agreement is over, even of the report that has ended it. The
 // move is in the record all the same, and an account that has the accusation must have it, too.
 
-// untakenDenials returns, for each report about a plan that the rules know as undenied, the first move that denies it.
-func untakenDenials(plan *terms.PlanView, entries []terms.Entry, counts func(*terms.Entry) bool) (denials []*terms.Entry) {
-	undenied, made := undeniedReports(plan.Agreement), map[accusation]bool{}
-	if len(undenied) == 0 {
+// untakenDenials returns, by plan, the first move that denies each report that the rules know as undenied.
+func untakenDenials(plans []terms.PlanView, entries []terms.Entry, counts func(*terms.Entry) bool) map[string][]*terms.Entry {
+	unmade := map[string]map[accusation]bool{} // by plan: the undenied reports that are still to come
+	for i := range plans {
+		if undenied := undeniedReports(plans[i].Agreement); len(undenied) > 0 {
+			unmade[plans[i].ID] = undenied
+		}
+	}
+	if len(unmade) == 0 {
 		return nil
 	}
+	denials, open := map[string][]*terms.Entry{}, map[accusation]map[string]bool{} // open has the plans in which a report awaits a denial
 	for i := range entries {
 		e := &entries[i]
 		m := &e.Move
-		if m.Verb == terms.VerbReport && m.Plan == plan.ID && !e.Result.Refused {
-			made[accusation{m.Against, m.Incident}] = true
+		if x := (accusation{m.Against, m.Incident}); m.Verb == terms.VerbReport && !e.Result.Refused && unmade[m.Plan][x] {
+			if open[x] == nil {
+				open[x] = map[string]bool{}
+			}
+			open[x][m.Plan], unmade[m.Plan][x] = true, false
 		}
-		x := accusation{m.Capital, m.Incident}
-		fits := m.Step == "" && (m.Plan == "" || m.Plan == plan.ID) && (m.Against == "" || m.Against == m.Capital)
-		if m.Verb == terms.VerbObject && fits && made[x] && undenied[x] && counts(e) {
-			denials, undenied[x] = append(denials, e), false
+		isDenial := m.Verb == terms.VerbObject && m.Step == "" && (m.Against == "" || m.Against == m.Capital)
+		if !isDenial || !counts(e) {
+			continue
+		}
+		if x := (accusation{m.Capital, m.Incident}); m.Plan == "" {
+			for plan := range open[x] {
+				denials[plan] = append(denials[plan], e)
+			}
+			delete(open, x)
+		} else if open[x][m.Plan] {
+			denials[m.Plan] = append(denials[m.Plan], e)
+			delete(open[x], m.Plan)
 		}
 	}
 	return denials
@@ -54,7 +71,7 @@ func undeniedReports(a *terms.Agreement) map[accusation]bool {
 
 // WithDenials returns a plan with the denials of a record that came too late for the rules.
 func WithDenials(plan terms.PlanView, entries []terms.Entry) terms.PlanView {
-	if denials := untakenDenials(&plan, entries, func(*terms.Entry) bool { return true }); len(denials) > 0 {
+	if denials := untakenDenials([]terms.PlanView{plan}, entries, func(*terms.Entry) bool { return true })[plan.ID]; len(denials) > 0 {
 		plan.Agreement = withDenials(plan.Agreement, denials)
 	}
 	return plan

@@ -38,7 +38,7 @@ type signed struct {
 
 // conference writes an honest record, as nodes do.
 type conference struct {
-	t       *testing.T
+	t       testing.TB
 	fsm     *record.FSM
 	log     []signed
 	vouches []*terms.Vouch // for the record after each submission
@@ -50,12 +50,12 @@ type conference struct {
 	lag     int  // how many submissions the next signer may not have received
 }
 
-func newConference(t *testing.T, stage terms.Stage) *conference {
+func newConference(t testing.TB, stage terms.Stage) *conference {
 	stage.Name, stage.Members = "parties", []string{"kyiv", "moscow"}
 	return found(t, terms.Procedure{Name: "plan", Stages: []terms.Stage{stage}}, nil)
 }
 
-func found(t *testing.T, procedure terms.Procedure, membership *terms.Rule, changes ...func(*terms.Charter)) *conference {
+func found(t testing.TB, procedure terms.Procedure, membership *terms.Rule, changes ...func(*terms.Charter)) *conference {
 	c := &conference{t: t, fsm: record.NewFSM(record.Options{}), ids: []string{"kyiv", "moscow", "london"}, keys: map[string]ed25519.PrivateKey{}, history: "00000000000000aa", now: 1}
 	charter := &terms.Charter{Conference: "three", Edition: 3, Procedures: []terms.Procedure{procedure}, Membership: membership,
 		Terms: []terms.Term{{ID: "force", Kind: terms.KindChoice, Options: forces, Titles: []string{"Nobody", "The UN", "A coalition"}}}}

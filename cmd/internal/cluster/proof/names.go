@@ -99,9 +99,16 @@ func condition(w wording.Words, all ...terms.Condition) string {
 	return w.Condition(terms.Condition{All: labeller.Conditions(all)})
 }
 
-// charter returns a copy of the charter in which no two capitals have the same name. Those who admit a capital choose
-// its name, so an admitted one gets its id, unless the two are the same word.
+// charter returns a copy of p.named whose capitals the caller may change.
 func (p *Proof) charter() *terms.Charter {
+	charter := *p.named
+	charter.Capitals = slices.Clone(charter.Capitals)
+	return &charter
+}
+
+// namedCharter returns a copy of the charter in which no two capitals have the same name. Those who admit a capital choose
+// its name, so an admitted one gets its id, unless the two are the same word.
+func (p *Proof) namedCharter() *terms.Charter {
 	charter := *p.backup.State.Charter()
 	charter.Capitals = slices.Clone(charter.Capitals)
 	fold := func(name string) string { return strings.ToLower(text.OneLine(name)) }

@@ -1,7 +1,10 @@
 package proof
 
 import (
+	"cmp"
+	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
@@ -25,45 +28,85 @@ type no struct {
 	takenBack uint64 // the move by which its capital did that; 0 if it has not
 }
 
+// answerTo names a capital's answers to one version of a plan.
+type answerTo struct {
+	seat
+	version int
+}
+
 // noteNo takes a move that a capital's own key has signed, before the vote takes it.
 func (b *ballots) noteNo(e *terms.Entry) {
 	m, v := &e.Move, b.open[e.Move.Plan]
 	if v == nil || isAboutConduct(m) {
 		return
 	}
+	to := answerTo{seat{m.Plan, m.Capital}, v.version}
 	switch m.Verb {
 	case terms.VerbObject, terms.VerbVeto:
-		b.noes = append(b.noes, no{entry: e, version: v.version, text: v.text})
+		x := &no{entry: e, version: v.version, text: v.text}
+		b.noes, b.standing[to], b.noOf[e] = append(b.noes, x), append(b.standing[to], x), x
+		if isVeto(e) {
+			b.lastVeto[to] = e
+		}
 	case terms.VerbConsent, terms.VerbAbstain, terms.VerbLift:
-		for i := range b.noes {
-			x := &b.noes[i]
-			sameVersion := x.entry.Move.Capital == m.Capital && x.entry.Move.Plan == m.Plan && x.version == v.version
-			if x.takenBack == 0 && (sameVersion || x.entry == v.answers[m.Capital]) {
+		for _, x := range append(b.standing[to], b.noOf[v.answers[m.Capital]]) { // that can be a veto of an earlier version
+			if x != nil && x.takenBack == 0 {
 				x.takenBack = e.Result.Sequence
 			}
 		}
+		delete(b.standing, to)
 	}
 }
 
-// earlierNoes returns a no for each capital that has signed no consent to the adopted text: its last
-// one to the same articles or, without such a one, its last one to the plan. A no to another plan counts
-// if that plan has the same articles, because proposing a plan anew leaves its objections behind, too.
-func (p *Proof) earlierNoes(t *Text, noes []no) []EarlierNo {
-	last := map[string]EarlierNo{}
-	for _, x := range noes {
-		found := EarlierNo{p.act(x.entry), x.entry.Move.Plan, x.version, terms.SameSettings(x.text, t.Terms)}
-		switch {
-		case found.Move >= t.AdoptedBy, x.takenBack != 0 && x.takenBack <= t.AdoptedBy:
-		case found.Same && (found.Plan == t.Plan || len(t.Terms) > 0), found.Plan == t.Plan && !last[found.Capital].Same:
-			last[found.Capital] = found
-		}
+// topic is what some noes of a capital have in common: the plan, the articles, or both.
+type topic struct{ capital, plan, articles string }
+
+// sameArticles returns the topic of a capital's noes to a text. Another plan counts, because proposing a plan anew
+// leaves its objections behind, too. But two plans without articles have nothing in common.
+func sameArticles(capital, plan string, text []terms.Setting) topic {
+	if len(text) > 0 {
+		plan = ""
 	}
+	articles, _ := json.Marshal(terms.Amended(text, nil, nil)) // sorted by term; a setting can always be encoded
+	return topic{capital, plan, string(articles)}
+}
+
+// findEarlierNoes follows the noes and the adoptions in the order of the record.
+func (p *Proof) findEarlierNoes(noes []*no) {
+	earlier := map[topic][]*no{}
+	for _, t := range slices.SortedFunc(maps.Values(p.byPlan), func(a, b *Text) int { return cmp.Compare(a.AdoptedBy, b.AdoptedBy) }) {
+		for ; len(noes) > 0 && noes[0].entry.Result.Sequence < t.AdoptedBy; noes = noes[1:] {
+			m := &noes[0].entry.Move
+			for _, on := range []topic{sameArticles(m.Capital, m.Plan, noes[0].text), {capital: m.Capital, plan: m.Plan}} {
+				earlier[on] = append(earlier[on], noes[0])
+			}
+		}
+		t.EarlierNoes = p.earlierNoes(t, func(on topic) *no {
+			for list := earlier[on]; len(list) > 0; list = earlier[on] {
+				if x := list[len(list)-1]; x.takenBack == 0 || x.takenBack > t.AdoptedBy {
+					return x
+				}
+				earlier[on] = list[:len(list)-1] // it is taken back for later adoptions, too
+			}
+			return nil
+		})
+	}
+}
+
+// earlierNoes returns a no for each capital that has signed no consent to the adopted text: its last one to the same
+// articles or, without such a one, its last one to the plan. last returns the last no that stood at the adoption, or nil.
+func (p *Proof) earlierNoes(t *Text, last func(topic) *no) []EarlierNo {
 	all := []EarlierNo{}
 	for _, c := range p.Capitals {
-		x, has := last[c.ID]
+		same := last(sameArticles(c.ID, t.Plan, t.Terms))
+		found := cmp.Or(same, last(topic{capital: c.ID, plan: t.Plan}))
+		if found == nil {
+			continue
+		}
+		x := EarlierNo{p.act(found.entry), found.entry.Move.Plan, found.version, same != nil}
 		told := slices.ContainsFunc(slices.Concat(t.Objected, t.Removed), func(a Act) bool { return a.Move == x.Move }) ||
 			slices.ContainsFunc(t.Objected, func(a Act) bool { return a.Capital == c.ID && a.Move > t.vote.made.Result.Sequence })
-		if has && !told && !slices.Contains(slices.Concat(t.Signed, t.Unproven), c.ID) {
+		if !told && !slices.Contains(slices.Concat(t.Signed, t.Unproven), c.ID) {
 			all = append(all, x)
 		}
 	}
@@ -80,7 +123,7 @@ func isNoToPlan(m *terms.Move) bool {
 func (p *Proof) refusedNoes(t *Text, refused []*terms.Entry) []Act {
 	chosen := map[string]*terms.Entry{}
 	for _, e := range refused {
-		if e.Move.Plan == t.Plan && (chosen[e.Move.Capital] == nil || e.Result.Sequence < t.AdoptedBy) {
+		if chosen[e.Move.Capital] == nil || e.Result.Sequence < t.AdoptedBy {
 			chosen[e.Move.Capital] = e
 		}
 	}

@@ -25,10 +25,16 @@ type Proof struct {
 	// could have been dropped or put in another order, or changed by their own capital.
 	Unvouched []Span `json:"unvouched"`
 
-	backup  *record.Backup
-	byID    map[string]*Capital
-	givenBy []*Signers // for each move: who gave the key that signed it; nil if that is no given key
+	backup       *record.Backup
+	named        *terms.Charter // see namedCharter
+	byID         map[string]*Capital
+	byPlan       map[string]*Text
+	givenBy      []*Signers    // for each move: who gave the key that signed it; nil if that is no given key
+	refusedGiven map[seat]bool // the rules have refused a move about the plan that a given key has signed
 }
+
+// seat is a capital in the vote on a plan.
+type seat struct{ plan, capital string }
 
 // Span is the moves from First to Last.
 type Span struct {
@@ -38,18 +44,23 @@ type Span struct {
 
 // Of returns the proof of a backup that record.ReadBackup has accepted. It must have a charter.
 func Of(b *record.Backup) *Proof {
-	p := &Proof{Agreed: []Text{}, Changes: []Change{}, Unvouched: []Span{}, backup: b}
+	p := &Proof{Agreed: []Text{}, Changes: []Change{}, Unvouched: []Span{}, backup: b, byPlan: map[string]*Text{}, refusedGiven: map[seat]bool{}}
 	p.followKeys()
 	p.findUnvouched()
+	p.named = p.namedCharter()
 	votes, words := p.followVotes(), p.wordsAtEnd(b.State.Charter(), asItIs)
-	for _, plan := range b.State.Plans() {
-		if plan.Outcome == terms.Adopted {
-			t := p.text(votes.all[plan.ID], &plan, words)
-			t.EarlierNoes = p.earlierNoes(&t, votes.noes)
-			t.RefusedNoes = p.refusedNoes(&t, votes.refused)
-			p.Agreed = append(p.Agreed, t)
-		}
+	plans := slices.DeleteFunc(b.State.Plans(), func(plan terms.PlanView) bool { return plan.Outcome != terms.Adopted })
+	denials := untakenDenials(plans, b.Entries(), func(e *terms.Entry) bool { return p.act(e).GivenBy == nil })
+	for i := range plans {
+		t := p.text(votes.all[plans[i].ID], &plans[i], words)
+		t.denials = denials[t.Plan]
+		t.RefusedNoes = p.refusedNoes(&t, votes.refused[t.Plan])
+		p.Agreed = append(p.Agreed, t)
 	}
+	for i := range p.Agreed {
+		p.byPlan[p.Agreed[i].Plan] = &p.Agreed[i]
+	}
+	p.findEarlierNoes(votes.noes)
 	return p
 }
 

@@ -20,11 +20,10 @@ func (p *Proof) hasSignedBy(t *Text, id string, move uint64) bool {
 
 // replacementText names the capitals whose agreement was replaced without a proved consent to its successor.
 func (p *Proof) replacementText(w wording.Words, t *Text) []string {
-	at := slices.IndexFunc(p.Agreed, func(x Text) bool { return x.Plan == t.ReplacedBy })
-	if at < 0 {
+	successor := p.byPlan[t.ReplacedBy]
+	if successor == nil {
 		return nil
 	}
-	successor := &p.Agreed[at]
 	needed := slices.Clone(t.Bound)
 	if procedure := p.backup.State.Charter().ProcedureOf(successor.view); len(procedure.Binds) > 0 {
 		// A decision rests on those who voted for it, and not on those whom it binds.

@@ -101,7 +101,6 @@ func (p *Proof) text(v *vote, plan *terms.PlanView, words wording.Words) Text {
 	if end := plan.Agreement.Facts.Ending; end != nil {
 		t.ReplacedBy = end.ReplacedBy
 	}
-	t.denials = untakenDenials(plan, p.backup.Entries(), func(e *terms.Entry) bool { return p.act(e).GivenBy == nil })
 	p.readStages(&t)
 	counted := p.readAnswers(&t, words)
 	for i := range p.Capitals {

@@ -38,16 +38,22 @@ type pass struct {
 type ballots struct {
 	all     map[string]*vote
 	open    map[string]*vote
-	adopted []*vote
-	noes    []no           // in the order of the record
-	refused []*terms.Entry // objections and vetoes that the rules have refused, and that no given key has signed
+	refused map[string][]*terms.Entry // objections and vetoes that the rules have refused, and that no given key has signed
+
+	adopted map[conduct]map[*vote]bool // the adopted plans that have a step, or a move about an incident
+
+	noes     []*no              // in the order of the record
+	standing map[answerTo][]*no // since the capital last took one back
+	noOf     map[*terms.Entry]*no
+	lastVeto map[answerTo]*terms.Entry
 
 	holdsVetoes bool // see [terms.Edition.HoldsVetoes]
 }
 
 // followVotes reads the record once, for all plans.
 func (p *Proof) followVotes() *ballots {
-	b := &ballots{all: map[string]*vote{}, open: map[string]*vote{}}
+	b := &ballots{all: map[string]*vote{}, open: map[string]*vote{}, refused: map[string][]*terms.Entry{}, adopted: map[conduct]map[*vote]bool{},
+		standing: map[answerTo][]*no{}, noOf: map[*terms.Entry]*no{}, lastVeto: map[answerTo]*terms.Entry{}}
 	entries := p.backup.Entries()
 	for i := range entries {
 		e := &entries[i]
@@ -64,8 +70,12 @@ func (p *Proof) followVotes() *ballots {
 			}
 			b.takeMove(e)
 		}
-		if e.Result.Refused && p.givenBy[i] == nil && isNoToPlan(&e.Move) {
-			b.refused = append(b.refused, e)
+		switch m := &e.Move; {
+		case !e.Result.Refused:
+		case p.givenBy[i] != nil:
+			p.refusedGiven[seat{m.Plan, m.Capital}] = true
+		case isNoToPlan(m):
+			b.refused[m.Plan] = append(b.refused[m.Plan], e)
 		}
 		for j := range events {
 			b.takeEvent(&events[j], e.Result.Sequence)
@@ -96,10 +106,9 @@ func (b *ballots) takeMove(e *terms.Entry) {
 			v.answer(e)
 			return
 		}
-		for _, v := range b.adopted {
-			if v == b.all[m.Plan] || v.concerns(m) {
-				v.moves = append(v.moves, e)
-			}
+		for v := range b.concerned(m) {
+			v.moves = append(v.moves, e)
+			b.index(v, conduct{incident: m.Incident})
 		}
 	}
 }
@@ -113,15 +122,40 @@ func isAboutConduct(m *terms.Move) bool {
 	return false
 }
 
-// concerns reports whether a move is about a step of the plan, or can answer a report about it.
-func (v *vote) concerns(m *terms.Move) bool {
-	if !isAboutConduct(m) {
-		return false
+// conduct is a step or an incident.
+type conduct struct{ step, incident string }
+
+// concerned returns the adopted plans that a move names, whose step it is about, or in which it can answer a report.
+func (b *ballots) concerned(m *terms.Move) map[*vote]bool {
+	all := map[*vote]bool{}
+	switch {
+	case !isAboutConduct(m):
+	case m.Step != "":
+		maps.Copy(all, b.adopted[conduct{step: m.Step}])
+	case m.Plan == "":
+		maps.Copy(all, b.adopted[conduct{incident: m.Incident}])
 	}
-	if m.Step != "" {
-		return slices.ContainsFunc(v.proposed.Steps, func(s terms.Step) bool { return s.ID == m.Step })
+	if v := b.all[m.Plan]; v != nil && v.adoptedBy != 0 {
+		all[v] = true
 	}
-	return m.Plan == "" && slices.ContainsFunc(v.moves, func(e *terms.Entry) bool { return e.Move.Incident == m.Incident })
+	return all
+}
+
+func (b *ballots) adopt(v *vote, move uint64) {
+	v.adoptedBy = move
+	for _, s := range v.proposed.Steps {
+		b.index(v, conduct{step: s.ID})
+	}
+	for _, e := range v.moves {
+		b.index(v, conduct{incident: e.Move.Incident})
+	}
+}
+
+func (b *ballots) index(v *vote, c conduct) {
+	if b.adopted[c] == nil {
+		b.adopted[c] = map[*vote]bool{}
+	}
+	b.adopted[c][v] = true
 }
 
 // answer takes a move on an open plan.
@@ -192,10 +226,8 @@ func (b *ballots) takeEvent(e *terms.Event, move uint64) {
 	switch {
 	case v == nil:
 	case e.Kind == terms.EventVetoKept && e.Facts != nil:
-		for _, x := range b.noes {
-			if m := &x.entry.Move; isVeto(x.entry) && m.Plan == e.Plan && m.Capital == e.Capitals[0] && x.version == e.Facts.Vetoed {
-				v.answers[m.Capital] = x.entry
-			}
+		if veto := b.lastVeto[answerTo{seat{e.Plan, e.Capitals[0]}, e.Facts.Vetoed}]; veto != nil {
+			v.answers[e.Capitals[0]] = veto
 		}
 	case e.Kind == terms.EventVetoCleared:
 		v.clearVeto(e.Capitals[0], move)
@@ -209,7 +241,7 @@ func (b *ballots) takeEvent(e *terms.Event, move uint64) {
 	case e.Kind == terms.EventDecided:
 		delete(b.open, e.Plan)
 		if e.Detail == string(terms.Adopted) {
-			v.adoptedBy, b.adopted = move, append(b.adopted, v)
+			b.adopt(v, move)
 		}
 	}
 }

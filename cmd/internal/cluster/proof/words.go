@@ -30,8 +30,9 @@ func (g *page) add(indent, format string, args ...any) {
 // Describe words the whole proof.
 func (p *Proof) Describe(o text.Options) string {
 	g := p.newPage(o)
+	atEnd := p.wordsAtEnd(p.charter(), planLabel)
 	for i := range p.Agreed {
-		p.describeText(g, &p.Agreed[i])
+		p.describeText(g, atEnd, &p.Agreed[i])
 		g.Blank()
 	}
 	if len(p.Agreed) == 0 {
@@ -54,9 +55,10 @@ func (p *Proof) Describe(o text.Options) string {
 // Brief words all plans as parley plans does, and then what the signatures do not prove.
 func (p *Proof) Brief(o text.Options) string {
 	plans := p.backup.State.Plans()
-	for i := range p.Agreed {
-		t := &p.Agreed[i]
-		plans[slices.IndexFunc(plans, func(v terms.PlanView) bool { return v.ID == t.Plan })] = p.provedView(t)
+	for i := range plans {
+		if t := p.byPlan[plans[i].ID]; t != nil {
+			plans[i] = p.provedView(t)
+		}
 	}
 	charter := p.markedCharter(func(c *Capital) bool {
 		return slices.ContainsFunc(c.Keys, func(k Key) bool { return k.GivenBy != nil })

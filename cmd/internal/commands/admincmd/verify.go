@@ -58,27 +58,32 @@ func VerifyCommand(e *console.Env) *cli.Command {
 
 func verify(e *console.Env, c *cli.Context) error {
 	out := VerifyResult{File: c.Args().First()}
+	words, err := console.Await(c.Context, e, "verifying", func() (string, error) { return out.check(e, c) })
+	if err != nil {
+		return err
+	}
+	if _, err := console.UntilInterrupted(c.Context, func() (*any, error) { return nil, e.Output(c, out, words) }); err != nil || out.Valid {
+		return err
+	}
+	return console.Exit(sim.StatusFailed)
+}
+
+// check fills in the result for out.File, and returns it in words. It prints nothing, so it can be abandoned.
+func (out *VerifyResult) check(e *console.Env, c *cli.Context) (string, error) {
 	wrap := func(s string) string {
 		page := text.NewPage(e.Style(c))
 		page.Para(text.Plain, "", "", text.Clean(s))
 		return page.String()
 	}
-	refuse := func(move uint64, reason string) error {
+	refuse := func(move uint64, reason string) (string, error) {
 		out.Move, out.Reason = move, reason
-		return errors.Join(e.Output(c, out, wrap(fmt.Sprintf("NOT VALID: %s: %s.\n", out.File, reason))),
-			console.Exit(sim.StatusFailed))
+		return wrap(fmt.Sprintf("NOT VALID: %s: %s.\n", out.File, reason)), nil
 	}
-	b, err := console.Await(c.Context, e, "checking signatures", func() (*record.Backup, error) {
-		return inputs.ReadBackup(e, out.File)
-	})
-	var changed *record.ChangedError
-	switch {
-	case c.Err() != nil:
-		return c.Err()
-	case errors.As(err, &changed):
+	b, err := inputs.ReadBackup(e, out.File)
+	if changed, is := errors.AsType[*record.ChangedError](err); is {
 		return refuse(changed.Move, changed.Reason)
-	case err != nil:
-		return console.Usagef("verify: %s: %v", out.File, err)
+	} else if err != nil {
+		return "", console.Usagef("verify: %s: %v", out.File, err)
 	}
 	out.Conference, out.Moves = b.Info.Conference, b.Info.Sequence
 	head := fmt.Sprintf("VALID: %s has %s from cluster %s.\nThe record ends at %s. All signatures are valid.\n",
@@ -94,11 +99,11 @@ func verify(e *console.Env, c *cli.Context) error {
 	if c.IsSet("data") {
 		s, err := connect.FindCapital(c, false)
 		if err != nil {
-			return console.Usagef("verify: %v", err)
+			return "", console.Usagef("verify: %v", err)
 		}
 		own, err := recordToCompare(s)
 		if err != nil {
-			return console.Usagef("verify: cannot read %s's record: %v", s.Config.Capital, err)
+			return "", console.Usagef("verify: cannot read %s's record: %v", s.Config.Capital, err)
 		}
 		out.Own = &ownRecord{s.Config.Capital, own.Info.Sequence}
 		if move := proof.FirstDifference(b.Entries(), own.Entries()); move > 0 {
@@ -114,7 +119,10 @@ func verify(e *console.Env, c *cli.Context) error {
 		}
 	}
 	out.Valid, out.Proof = true, p
-	return e.Output(c, out, wrap(head)+"\n"+p.Describe(e.Style(c)))
+	if c.Bool("json") {
+		return "", nil
+	}
+	return wrap(head) + "\n" + p.Describe(e.Style(c)), nil
 }
 
 // recordToCompare returns the record of the session's capital. If none was named, it takes the first member that
