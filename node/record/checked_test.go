@@ -270,3 +270,22 @@ func TestMovesReadLikeTheDecodedRecord(t *testing.T) {
 		}
 	}
 }
+
+func TestReopenGivesWhatSalvageGives(t *testing.T) {
+	for seed := range seeds() {
+		r := rand.New(rand.NewPCG(seed, 3))
+		x := randomTalks(t, r, 10+r.IntN(2*batchSize))
+		stores := storesOf(t, x.log, r.IntN(len(x.log)), x.notes[r.IntN(len(x.notes))])
+		got, err := Reopen(stores, "a", noteKey)
+		want, _, wantErr := Salvage(stores, "a")
+		if err != nil || wantErr != nil {
+			t.Fatalf("seed %d: %v, %v", seed, err, wantErr)
+		}
+		if got.Info != want.Info || got.State.Hash() != want.State.Hash() || !reflect.DeepEqual(got.Entries(), want.Entries()) {
+			t.Errorf("seed %d: got %+v, want %+v", seed, got.Info, want.Info)
+		}
+		if _, err := Reopen(stores, "a", keyFrom(1)); err == nil {
+			t.Errorf("seed %d: the note of another node is accepted", seed)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package connect
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -93,23 +94,70 @@ func (s *Session) missedExpulsions(st *host.ConferenceStatus) (missed map[string
 	if i := slices.IndexFunc(st.Capitals, func(x host.Machine) bool { return x.Refuses }); i >= 0 && s.actsForOne() && !st.HasMajority() {
 		missed[s.Config.Capital] = fmt.Sprintf("%s has been expelled, according to node %s.", s.Config.Capital, st.Capitals[i].ID)
 	}
-	nodes := readNodes(s.stoppedAhead(st))
-	stored := latestRecord(nodes, "")
-	if stored == nil || st.History != "" && stored.Info.History != st.History || stored.Info.Sequence <= Furthest(st.Capitals).Sequence {
-		return missed, ""
-	}
-	witness := nodes[slices.IndexFunc(nodes, func(x storedNode) bool { return x.record == stored })]
+	witness, expelled := s.storedExpulsions(st)
 	for _, x := range st.Capitals {
 		switch {
-		case !stored.State.IsExpelled(x.ID):
+		case !slices.Contains(expelled, x.ID):
 		case witness.hasRemoved(x.ID):
-			missed[x.ID] = fmt.Sprintf("%s has been expelled, according to the record of the stopped node %s.", x.ID, witness.capital)
+			missed[x.ID] = fmt.Sprintf("%s has been expelled, according to the record of the stopped node %s.", x.ID, witness.Capital)
 		case missed[x.ID] == "" && x.State != host.Expelled:
 			doubts += fmt.Sprintf("%s may have been expelled: the stopped node %s has stored that move, "+
-				"but its log does not show whether the move was committed.\n", x.ID, witness.capital)
+				"but its log does not show whether the move was committed.\n", x.ID, witness.Capital)
 		}
 	}
 	return missed, doubts
+}
+
+// stoppedNode is a node on this machine that does not run.
+type stoppedNode struct {
+	*host.Config
+	storedLog
+}
+
+// storedExpulsions returns the stopped node with the latest log, if that is ahead of the running nodes, and whom it shows
+// as expelled. A replay can take minutes, so it replays only that node's record, and only if the logs leave a doubt.
+func (s *Session) storedExpulsions(st *host.ConferenceStatus) (witness stoppedNode, expelled []string) {
+	var applied uint64
+	for _, x := range st.Capitals {
+		applied = max(applied, x.AppliedIndex)
+	}
+	ids := console.NamesOf(st.Capitals, func(x host.Machine) string { return x.ID })
+	ahead := s.stoppedAhead(applied)
+	for _, witness = range ahead {
+		removed := console.Those(ids, func(id string) bool { return witness.hasRemoved(id) && !isExpelled(st, id) })
+		if applied == 0 && witness.provesExpelled(removed, ahead) { // no node has answered, so only the list of members is at stake
+			return witness, removed
+		}
+		if applied > 0 && len(removed) == 0 && !mayHaveMove(witness.Config, applied, terms.VerbExpel) {
+			break
+		}
+		stored := nodeRecord(witness.Config)
+		if stored == nil {
+			continue
+		}
+		if st.History != "" && stored.Info.History != st.History || stored.Info.Sequence <= Furthest(st.Capitals).Sequence {
+			break
+		}
+		return witness, console.Those(ids, stored.State.IsExpelled)
+	}
+	return witness, nil
+}
+
+// provesExpelled reports whether the logs show that the capitals which x's last Raft configuration lacks are expelled.
+// It also lacks a candidate that was never admitted, and a member whose admission is more recent.
+func (x *stoppedNode) provesExpelled(removed []string, others []stoppedNode) bool {
+	if len(removed) == 0 {
+		return true
+	}
+	charter, err := x.LoadCharter()
+	if err != nil {
+		return false
+	}
+	wasMember := func(id string) bool {
+		hasReceivedLog := func(own stoppedNode) bool { return own.Capital == id && own.history == x.history }
+		return charter.Capital(id) != nil || slices.ContainsFunc(others, hasReceivedLog)
+	}
+	return len(console.Those(removed, wasMember)) == len(removed) && !mayHaveMove(x.Config, x.configuredAt.Index, terms.VerbAdmit, terms.VerbExpel)
 }
 
 // hasRemoved reports whether the last Raft configuration in a log lacks a node. A log can end with moves that were
@@ -119,30 +167,23 @@ func (log *storedLog) hasRemoved(id string) bool {
 	return len(servers) > 0 && !slices.ContainsFunc(servers, func(x raft.Server) bool { return string(x.ID) == id })
 }
 
-// stoppedAhead returns the stopped nodes on this machine whose records are worth a replay, which can take seconds.
-func (s *Session) stoppedAhead(st *host.ConferenceStatus) (ahead []*host.Config) {
+// stoppedAhead returns the stopped nodes on this machine whose logs go beyond an index, the latest log first.
+func (s *Session) stoppedAhead(index uint64) (ahead []stoppedNode) {
 	if s.Given == "" || s.wholeFolder() == "" {
 		return nil
 	}
 	configs, _, _ := host.ReadableConfigs(s.wholeFolder()) // after an error, there is nothing to read
-	var applied uint64
-	for _, x := range st.Capitals {
-		applied = max(applied, x.AppliedIndex)
-	}
 	for _, config := range configs {
-		if pid, err := config.PID(); pid == 0 && err == nil && inspectLog(config).end.Index > applied {
-			ahead = append(ahead, config)
+		if pid, err := config.PID(); pid != 0 || err != nil {
+			continue
+		}
+		if log := inspectLog(config); log.end.Index > index {
+			ahead = append(ahead, stoppedNode{config, log})
 		}
 	}
-	if applied > 0 {
-		return ahead
-	}
-	// No node has answered, so only the list of members is at stake. Raft's configuration shows whether anybody has left.
-	members := storedMembers(ahead)
-	ids := console.NamesOf(members, func(x terms.Capital) string { return x.ID })
-	if !slices.ContainsFunc(st.Capitals, func(x host.Machine) bool { return !slices.Contains(ids, x.ID) }) {
-		return nil
-	}
+	slices.SortStableFunc(ahead, func(a, b stoppedNode) int {
+		return cmp.Or(cmp.Compare(b.end.RaftTerm, a.end.RaftTerm), cmp.Compare(b.end.Index, a.end.Index))
+	})
 	return ahead
 }
 

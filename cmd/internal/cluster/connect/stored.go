@@ -12,6 +12,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cli/console"
 	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/host"
+	"github.com/parley-sim/parley/node/identity"
 	"github.com/parley-sim/parley/node/record"
 	"github.com/parley-sim/parley/node/storage"
 	"github.com/parley-sim/parley/node/terms"
@@ -32,6 +33,29 @@ func storedRecord(folder string) (*record.Backup, error) {
 	return stored.Record, nil
 }
 
+// nodeRecord returns the record of a stopped node, or nil if it cannot be read.
+func nodeRecord(config *host.Config) *record.Backup {
+	stored, err := checkedRecord(config)
+	if err != nil {
+		stored, _ = storedRecord(config.Folder()) // readFromDisk names the nodes without a record
+	}
+	return stored
+}
+
+// checkedRecord reads a stopped node's record as its own start would: without the signatures that it has checked before.
+func checkedRecord(config *host.Config) (*record.Backup, error) {
+	own, err := identity.Load(config.IdentityFolder())
+	if err != nil {
+		return nil, err
+	}
+	stores, err := disk.InspectWithout(config.DataFolder(), record.ForeignSnapshot)
+	if err != nil {
+		return nil, err
+	}
+	stored, err := record.Reopen(stores, config.Capital, own.Signing.Ed25519())
+	return stored, errors.Join(err, stores.Close())
+}
+
 // storedNode is what the disk of a stopped node has.
 type storedNode struct {
 	storedLog
@@ -42,8 +66,7 @@ type storedNode struct {
 // readNodes reads the disks of stopped nodes. It replays each record once.
 func readNodes(configs []*host.Config) (all []storedNode) {
 	for _, config := range configs {
-		stored, _ := storedRecord(config.Folder()) // readFromDisk names the nodes without a record
-		all = append(all, storedNode{inspectLog(config), config.Capital, stored})
+		all = append(all, storedNode{inspectLog(config), config.Capital, nodeRecord(config)})
 	}
 	return all
 }
@@ -184,6 +207,7 @@ type storedLog struct {
 	end           record.LogPosition
 	configuration raft.Configuration // the last one
 	configuredAt  record.LogPosition
+	history       string // "" if it is not known
 }
 
 func inspectLog(config *host.Config) (log storedLog) {
@@ -195,11 +219,40 @@ func inspectLog(config *host.Config) (log storedLog) {
 	if err == nil {
 		log.end, err = lastPosition(stores)
 	}
+	log.history, _ = stores.History() // a damaged id does not make the log unreadable
 	if errors.Join(err, stores.Close()) != nil {
 		return storedLog{}
 	}
 	log.end = later(log.end, log.configuredAt) // a snapshot can be ahead of the log
 	return log
+}
+
+// mayHaveMove reports whether a stopped node's log has a move with one of some verbs after an index, or cannot rule that out.
+func mayHaveMove(config *host.Config, after uint64, verbs ...terms.Verb) bool {
+	stores, err := disk.Inspect(config.DataFolder())
+	if err != nil {
+		return true
+	}
+	defer func() { _ = stores.Close() }() // they were only read
+	last, err := stores.Log.LastIndex()
+	snapshot, unread := stores.LatestSnapshot()
+	if err != nil || unread != nil || snapshot != nil && snapshot.Index > max(last, after) {
+		return true
+	}
+	for index := last; index > after; index-- {
+		var entry raft.Log
+		if stores.Log.GetLog(index, &entry) != nil {
+			return true
+		}
+		if entry.Type != raft.LogCommand {
+			continue
+		}
+		s, err := terms.DecodeSubmission(entry.Data)
+		if err != nil || slices.ContainsFunc(s.Moves, func(m terms.Move) bool { return slices.Contains(verbs, m.Verb) }) {
+			return true
+		}
+	}
+	return false
 }
 
 func lastPosition(stores storage.Stores) (record.LogPosition, error) {

@@ -5,7 +5,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/hashicorp/raft"
+	"go.uber.org/zap"
+
 	"github.com/parley-sim/parley/cmd/internal/tests/e2e/harness"
+	"github.com/parley-sim/parley/node/disk"
 	"github.com/parley-sim/parley/node/host"
 )
 
@@ -66,4 +70,73 @@ func TestUpLeavesAnExpelledNodeDown(t *testing.T) {
 		}
 	}
 	m.Want(0, "say hello --as birch")
+}
+
+func TestAStoppedClusterKnowsItsMembersWithoutAReplay(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	m := upWith(t, "ash birch cedar dale")
+	m.Want(0, "expel dale --as all")
+	m.Eventually(0, "status", "2 of 3 voting nodes")
+	harness.AwaitApplied(t, m.Folder)
+	inOwnProcess(m, 0, "down")
+	for _, id := range []string{"ash", "birch", "cedar"} { // without the founding, no replay can find the expulsion
+		editLog(t, filepath.Join(m.Folder, id, "data"), func(log raft.LogStore) {
+			var entry raft.Log
+			for index := uint64(1); entry.Type != raft.LogCommand || entry.Data == nil; index++ {
+				mustSucceed(t, log.GetLog(index, &entry))
+			}
+			entry.Type = raft.LogNoop
+			mustSucceed(t, log.StoreLog(&entry))
+		})
+	}
+	m.Want(3, "status", "dale has been expelled, according to the record of the stopped node")
+}
+
+// Raft's configuration also lacks a candidate, and a member that was admitted just before the stop.
+func TestAStoppedClusterTakesNoOtherCapitalForExpelled(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	m := upWith(t, "ash birch cedar dale")
+	m.Want(0, "expel dale --as all")
+	m.Eventually(0, "status", "2 of 3 voting nodes")
+	m.Want(0, "crash dale")
+	inOwnProcess(m, 0, "admit", "dale", "--as", "all")
+	harness.AwaitApplied(t, m.Folder)
+	inOwnProcess(m, 0, "down")
+	for _, id := range []string{"ash", "birch", "cedar", "dale"} {
+		editLog(t, filepath.Join(m.Folder, id, "data"), func(log raft.LogStore) {
+			last, err := log.LastIndex()
+			mustSucceed(t, err)
+			for index, hasLeft := uint64(1), false; index <= last; index++ {
+				var entry raft.Log
+				if mustSucceed(t, log.GetLog(index, &entry)); entry.Type != raft.LogConfiguration {
+					continue
+				}
+				if hasLeft {
+					mustSucceed(t, log.DeleteRange(index, last))
+					return
+				}
+				hasLeft = len(raft.DecodeConfiguration(entry.Data).Servers) == 3
+			}
+		})
+	}
+	wantNone := func() {
+		t.Helper()
+		if told := m.Want(3, "status"); strings.Contains(told, "been expelled") {
+			t.Errorf("nobody is expelled, but: %s", told)
+		}
+	}
+	wantNone()
+	inOwnProcess(m, 0, "restart")
+	inOwnProcess(m, 0, "admit", "elm", "--as", "ash")
+	inOwnProcess(m, 0, "down")
+	wantNone()
+}
+
+func editLog(t *testing.T, data string, edit func(raft.LogStore)) {
+	stores, err := disk.Open(data, zap.NewNop())
+	mustSucceed(t, err)
+	defer func() { mustSucceed(t, stores.Close()) }()
+	edit(stores.Log)
 }
