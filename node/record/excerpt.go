@@ -2,6 +2,7 @@ package record
 
 import (
 	"iter"
+	"maps"
 	"slices"
 	"strings"
 
@@ -94,12 +95,12 @@ func (x *index) neededFor(f Focus) map[string]bool {
 		}
 	}
 	for _, name := range slices.Clone(wanted) {
-		wanted = append(wanted, x.known(name).near...)
+		wanted = slices.AppendSeq(wanted, maps.Keys(x.known(name).near))
 	}
 	needed := map[string]bool{}
 	for wanted = append(wanted, general); len(wanted) > 0; wanted = wanted[1:] {
 		if name := wanted[0]; !needed[name] {
-			needed[name], wanted = true, append(wanted, x.known(name).needs...)
+			needed[name], wanted = true, slices.AppendSeq(wanted, maps.Keys(x.known(name).needs))
 			if term, isTest := strings.CutPrefix(name, everySetter); isTest {
 				wanted = append(wanted, x.known(term).setters...)
 			}
@@ -110,7 +111,7 @@ func (x *index) neededFor(f Focus) map[string]bool {
 
 // overlapping returns the agreements that have a term in common with a plan, and had not ended before a move.
 func (x *index) overlapping(plan string, move uint64) (ids []string) {
-	for _, term := range x.known(plan).terms {
+	for term := range x.known(plan).terms {
 		for _, id := range x.topics[term].setters {
 			if t := x.topics[id]; t.adoption > 0 && (t.endedWith == 0 || t.endedWith >= move) {
 				ids = append(ids, id)

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"sync"
@@ -18,17 +19,33 @@ type index struct {
 	all    []int32          // the places of the moves that have any topic
 	last   map[string]int32 // by capital: the place of its last move
 	plans  []int32          // the places of the first two proposals of different plans
+
+	firstPlan string
 }
 
 type topic struct {
-	places []int32  // of the moves about it, and of those that have an event about it
-	needs  []string // the topics on which its state can depend
-	near   []string // the plans that it replaces, or that replace it
+	places []int32 // of the moves about it, and of those that have an event about it
+	needs  set     // the topics on which its state can depend
+	near   set     // the plans that it replaces, or that replace it
 
 	setters   []string // for a term: the plans whose texts have had it
-	terms     []string // for a plan: the reverse
+	terms     set      // for a plan: the reverse
 	adoption  uint64   // for a plan: the log index of its adoption
 	endedWith uint64   // for a plan: the number of the move with which its agreement ended
+}
+
+type set map[string]bool
+
+func (s *set) add(names ...string) {
+	for _, name := range names {
+		if name == "" {
+			continue
+		}
+		if *s == nil {
+			*s = set{}
+		}
+		(*s)[name] = true
+	}
 }
 
 // general is the topic of the moves that can concern any plan, such as an admission.
@@ -60,22 +77,13 @@ func topicsIn(e *terms.Entry) []string {
 	for i := range e.Result.Events {
 		event := &e.Result.Events[i]
 		if event.Plan != "" {
-			names = with(names, event.Plan)
+			names = append(names, event.Plan)
 		} else {
-			names = with(names, event.Terms...)
+			names = append(names, event.Terms...)
 		}
 	}
-	return names
-}
-
-// with adds names to a list that lacks them.
-func with(list []string, names ...string) []string {
-	for _, name := range names {
-		if !slices.Contains(list, name) {
-			list = append(list, name)
-		}
-	}
-	return list
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
 // locked returns the index of the moves, which the caller must unlock. It may have later moves, too.
@@ -116,19 +124,19 @@ func (x *index) add(e *terms.Entry) {
 		return
 	}
 	x.all = append(x.all, place)
-	if makesText(e) && len(x.plans) < 2 && x.topic(m.Plan).terms == nil {
-		x.plans = append(x.plans, place)
-		x.topic(m.Plan).terms = []string{}
+	isSecond := len(x.plans) == 1 && m.Plan != x.firstPlan
+	if makesText(e) && (x.plans == nil || isSecond) {
+		x.plans, x.firstPlan = append(x.plans, place), cmp.Or(x.firstPlan, m.Plan)
 	}
 	for _, name := range names {
 		t := x.topic(name)
 		t.places = append(t.places, place)
 	}
 	if own := topicsOf(m); own != nil {
-		for _, other := range own[1:] {
-			x.join(own[0], other)
+		x.needTabled(own[0], m.Citing...) // also to word a refusal
+		if !e.Result.Refused {
+			x.link(own[0], own[1:], m)
 		}
-		x.link(own[0], e)
 	}
 	for i := range e.Result.Events {
 		switch event := &e.Result.Events[i]; {
@@ -140,10 +148,7 @@ func (x *index) add(e *terms.Entry) {
 	}
 }
 
-func (x *index) need(name string, others ...string) {
-	t := x.topic(name)
-	t.needs = with(t.needs, others...)
-}
+func (x *index) need(name string, others ...string) { x.topic(name).needs.add(others...) }
 
 // join notes that two topics depend on each other.
 func (x *index) join(a, b string) {
@@ -151,11 +156,14 @@ func (x *index) join(a, b string) {
 	x.need(b, a)
 }
 
-// link notes on what the topic of a move depends because of that move.
-func (x *index) link(name string, e *terms.Entry) {
-	m, t := &e.Move, x.topic(name)
-	text := m.Set
-	x.needTabled(name, slices.Concat(m.Citing, m.Of, []string{m.Term})...)
+// link notes on what the first topic of an accepted move depends because of that move.
+func (x *index) link(name string, others []string, m *terms.Move) {
+	for _, other := range others {
+		x.join(name, other)
+	}
+	t, text := x.topic(name), m.Set
+	x.needTabled(name, m.Term)
+	x.needTabled(name, m.Of...)
 	if m.If != nil {
 		x.needFor(name, *m.If)
 	}
@@ -176,13 +184,14 @@ func (x *index) link(name string, e *terms.Entry) {
 			x.join(name, rival)
 		}
 		for _, id := range d.Replaces {
-			old := x.topic(id)
-			t.near, old.near = with(t.near, id), with(old.near, name)
+			t.near.add(id)
+			x.topic(id).near.add(name)
 		}
 	}
 	for _, s := range text {
-		if term := x.topic(s.Term); makesText(e) && !slices.Contains(t.terms, s.Term) {
-			t.terms, term.setters = append(t.terms, s.Term), append(term.setters, name)
+		if term := x.topic(s.Term); !t.terms[s.Term] {
+			t.terms.add(s.Term)
+			term.setters = append(term.setters, name)
 		}
 	}
 }
@@ -192,7 +201,7 @@ func (x *index) needTabled(name string, ids ...string) {
 	for _, id := range ids {
 		term := x.topics[id]
 		switch {
-		case id == "" || term == nil || slices.Contains(x.topic(name).terms, id):
+		case id == "" || term == nil || x.topic(name).terms[id]:
 		case term.setters != nil:
 			x.need(name, term.setters[0])
 		default:
@@ -207,8 +216,9 @@ const everySetter = "\x00"
 func (x *index) needFor(name string, conditions ...terms.Condition) {
 	for _, c := range conditions {
 		x.needFor(name, slices.Concat(c.All, c.Any)...)
-		x.need(name, c.To, c.Plan, c.Violated, c.Step, c.Pledged) // "" is general, which every excerpt has
+		x.need(name, c.To, c.Plan, c.Violated, c.Step, c.Pledged)
 		if x.needTabled(name, c.Pledged); c.Test != nil {
+			x.needTabled(name, c.Test.Term)
 			x.need(name, everySetter+c.Test.Term)
 		}
 	}

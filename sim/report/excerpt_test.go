@@ -122,12 +122,12 @@ type openConference struct {
 	record []terms.Entry
 }
 
-var threeCapitals = []string{"a", "b", "c"}
+var openCapitals = []string{"a", "b", "c"}
 
 func newOpenConference() *openConference {
 	charter := &terms.Charter{Conference: "talks", Start: 1_700_000_000, Edition: terms.EditionOpenAgenda.Latest(), Procedures: []terms.Procedure{{
-		Name: "talks", Stages: []terms.Stage{{Name: "vote", Members: threeCapitals, Window: 9 * terms.Hour, Rule: terms.Rule{Kind: terms.RuleYes, N: 2}}}}}}
-	for _, id := range threeCapitals {
+		Name: "talks", Stages: []terms.Stage{{Name: "vote", Members: openCapitals, Window: 9 * terms.Hour, Rule: terms.Rule{Kind: terms.RuleYes, N: 2}}}}}}
+	for _, id := range openCapitals {
 		charter.Capitals = append(charter.Capitals, terms.Capital{ID: id, Role: terms.Belligerent})
 	}
 	k := &openConference{state: terms.New(terms.Options{})}
@@ -154,17 +154,19 @@ func openTalks(seed uint64, moves int) []terms.Entry {
 	}
 	recent := func() string { return fmt.Sprint("p", max(0, plans-1-r.IntN(3)*r.IntN(2))) }
 	for range moves {
-		m := terms.Move{Capital: threeCapitals[r.IntN(3)], Time: k.state.Now().Add(terms.Duration(r.IntN(2)) * terms.Hour), Plan: recent(), Verb: terms.VerbConsent}
+		m := terms.Move{Capital: openCapitals[r.IntN(3)], Time: k.state.Now().Add(terms.Duration(r.IntN(2)) * terms.Hour), Plan: recent(), Verb: terms.VerbConsent}
 		switch r.IntN(20) {
 		case 0, 1, 2, 3:
 			m.Verb, m.Plan = terms.VerbPropose, fmt.Sprint("p", plans)
 			m.Draft = &terms.Draft{Procedure: "talks", Terms: text(), Lasts: terms.Duration(r.IntN(3)) * 10 * terms.Hour}
-			switch lasting := k.state.LastingAgreements(); r.IntN(6) {
+			switch lasting := k.state.LastingAgreements(); r.IntN(7) {
 			case 0:
 				m.Draft.RivalOf = []string{recent()}
 			case 1:
 				m.Draft.Requires = []terms.Condition{{Plan: recent(), Is: string(terms.InForce)}}
-			case 2, 3, 4:
+			case 2:
+				m.Draft.Requires = []terms.Condition{{Test: &terms.Test{Term: term(), Op: terms.OpSet}, To: recent()}}
+			case 3, 4, 5:
 				if len(lasting) > 0 {
 					m.Draft.Replaces = []string{lasting[r.IntN(len(lasting))].ID}
 				}

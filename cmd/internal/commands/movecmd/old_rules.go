@@ -45,7 +45,7 @@ func checkCall(ctx context.Context, s *connect.Session, m *terms.Move) error {
 		return err
 	}
 	caller := cmp.Or(m.Capital, s.Config.Capital)
-	if isRepeat := m.Number != 0 && m.Number <= r.state.LastNumber(caller); isRepeat {
+	if isRepeat := m.Number != 0 && m.Number <= r.numbers[caller]; isRepeat {
 		return nil
 	}
 	if holders := r.passedOverByCall(m.Plan, caller); len(holders) > 0 {
@@ -60,10 +60,12 @@ func checkCall(ctx context.Context, s *connect.Session, m *terms.Move) error {
 type rehearsal struct {
 	state *terms.State
 	last  terms.Move // of the record
+
+	numbers map[string]uint64 // by capital: that of its last move in the record; the state counts only those of an excerpt
 }
 
 func newRehearsal() *rehearsal {
-	return &rehearsal{state: terms.New(terms.Options{Verify: func(*terms.Submission, []byte) bool { return true }})}
+	return &rehearsal{numbers: map[string]uint64{}, state: terms.New(terms.Options{Verify: func(*terms.Submission, []byte) bool { return true }})}
 }
 
 // rehearse replays the moves on the open plans. It returns nil if there is none.
@@ -84,6 +86,7 @@ func rehearse(ctx context.Context, s *connect.Session) (*rehearsal, error) {
 	for i := range excerpt {
 		r.state.Follow(&excerpt[i])
 		r.last = excerpt[i].Move
+		r.numbers[r.last.Capital] = r.last.Number
 	}
 	return r, nil
 }

@@ -21,10 +21,13 @@ import (
 
 // clusterWithPlans returns a cluster that has adopted a plan in every 200 moves. Each plan replaces the one before.
 func clusterWithPlans(t testing.TB, plans int, statement string) harness.LocalCluster {
-	m := harness.UpDetached(t, "north", "south")
+	m, _ := harness.NewLocalCluster(t, "north", "south")
+	t.Cleanup(func() { _ = harness.ParleyCommand(t, ".", "down", "--data", m.Folder).Run() })
+	harness.RunParley(t, 0, "up", "north", "south", "--data", m.Folder, "--detach")
 	_, all := openCluster(t, m.Folder)
+	harness.AwaitApplied(t, m.Folder)
 	submit := func(by *api.Client, move terms.Move) {
-		if a, err := by.SubmitGivenAt(t.Context(), move, time.Now(), time.Now()); err != nil || a.Outcome != node.Recorded {
+		if a, err := by.Submit(t.Context(), move); err != nil || a.Outcome != node.Recorded {
 			t.Errorf("%s %s: %v %s", move.Verb, move.Plan, err, a.Reason)
 		}
 	}
@@ -64,11 +67,11 @@ func TestRecordWaitsForASlowReader(t *testing.T) {
 	}
 
 	whole, last := m.Want(0, "record"), m.Want(0, "record --from 1200")
-	if _, rows, _ := strings.Cut(last, "\n1200"); rows == "" || !strings.HasSuffix(whole, rows) {
+	if _, rows, _ := strings.Cut(last, " 1200 "); rows == "" || !strings.HasSuffix(whole, rows) {
 		t.Errorf("--from gives other rows than the whole record:\n%s", last)
 	}
 	m.Want(0, "terms", "5 km", "p5 v1")
-	m.Want(0, "plan p2", "replaced by p3")
+	m.Want(0, "plan p2", "REPLACED by p3")
 }
 
 // nodesOf adds up a number that Linux has about the nodes of a cluster. files is a pattern under /proc/PID.
