@@ -51,7 +51,7 @@ func whyLate(p *pending, now question) (before, after string) {
 	case p.question.adopted || p.played.Verb == terms.VerbExtend:
 		return "the vote on that extension of ", " has closed"
 	}
-	return "the vote on ", " has closed: the plan has already been adopted"
+	return "the vote has closed, and ", " stays adopted"
 }
 
 // refuseLate is like await, for a move that isLate. It refuses the move as soon as that could be recorded,

@@ -66,6 +66,11 @@ func (s *State) markIfLate(p *plan, i int) {
 	}
 }
 
+// wasSaidInEarlierPeriod reports whether the last report of a recurring step is older than its present period.
+func (s *State) wasSaidInEarlierPeriod(x *step) bool {
+	return x.Period > 1 && x.Facts.Said != 0 && x.Facts.Said <= s.charter.Zone.From(x.Began, Moment{After: x.Every.times(x.Period - 1)})
+}
+
 // moveOnPart carries out the verbs do, confirm and object for the i-th step of a plan.
 func (s *State) moveOnPart(p *plan, i int, m *Move) *refusal {
 	x, body := &p.Agreement.Steps[i], cmp.Or(p.Draft.Steps[i].VerifiedBy, p.Draft.VerifiedBy)
@@ -83,6 +88,8 @@ func (s *State) moveOnPart(p *plan, i int, m *Move) *refusal {
 		return nil // more than was owed in this period: recorded, and changes nothing
 	case x.Is == StepDone:
 		return refuse(RefusedState, "%s is already done", stepID(x.ID))
+	case m.Verb != VerbDo && x.Claimed == 0 && s.wasSaidInEarlierPeriod(x):
+		return refuse(RefusedState, "too late: %s was last reported as done on %s, for a period that has ended", stepID(x.ID), x.Facts.Said)
 	case m.Verb != VerbDo && x.Claimed == 0:
 		return refuse(RefusedState, "nothing to confirm or deny: %s has not reported %s as done, or its claim was denied",
 			capitalID(x.By), stepID(x.ID))

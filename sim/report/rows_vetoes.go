@@ -55,18 +55,6 @@ func (t *teller) passedOverByCall(plan string, events []terms.Event) []string {
 	return append(t.PastVetoes(v, all), wording.Grouped(all, wording.HolderOf, missing)...)
 }
 
-// voteIsOver begins the effect of a move that comes after the decision.
-// If the agreement has ended too, that is the cause: until then, a capital could still join it.
-func (t *teller) voteIsOver(plan string) string {
-	if v, has := t.state.Plan(plan); has && v.Agreement != nil && wording.IsOver(v.Agreement) {
-		if successor := account.Successor(v.Agreement); successor != "" {
-			return t.Plan(plan) + " has been replaced by " + t.Plan(successor)
-		}
-		return t.Plan(plan) + " has " + string(v.Agreement.Status)
-	}
-	return "the vote has closed" + terse.Only(t.Adopted[plan], ", and "+t.Plan(plan)+" stays adopted")
-}
-
 // endedAnswers says which answers the last move has ended, and which vetoes outlast a departure.
 func (t *teller) endedAnswers(m *terms.Move) (all []rows.Effect) {
 	add := func(words string) { all = append(all, rows.Effect{Text: words, Look: text.Unsure}) }

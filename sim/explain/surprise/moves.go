@@ -5,6 +5,7 @@ import (
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
+	"github.com/parley-sim/parley/sim/internal/veto"
 )
 
 // checkMove looks at a move of the script that has a result.
@@ -16,7 +17,7 @@ func (f *finder) checkMove(step int, item *sim.Item) {
 	_, isPreempted := f.preempted[m]
 	if m.Code != "" {
 		x.Refusal = terms.Result{Refused: true, Code: m.Code, Reason: m.Reason, Facts: m.Facts}
-		x.Kind = f.kindOfRefusal(item, v)
+		x.Kind = f.kindOfRefusal(item, v, &x.Refusal)
 		x.IsAdopted = p.isAdopted
 	} else if kind, isInVain := f.kindInVain(item, p); isInVain {
 		x.Kind = kind
@@ -28,7 +29,8 @@ func (f *finder) checkMove(step int, item *sim.Item) {
 	if isPreempted && slices.Contains([]Kind{ClosedEarly, TooLate, AfterVote}, x.Kind) {
 		x.Kind = Preempted
 	}
-	if m.IsAnswer() && x.Kind != Orphaned && x.Procedure != nil && v.hadTimeFor(m) {
+	isOfVote := m.Code == "" || x.Refusal.IsOfTime() || veto.IsPowerless(&m.Move, &x.Refusal) // other refusals have their own cause
+	if m.IsAnswer() && isOfVote && x.Kind != Orphaned && x.Procedure != nil && v.hadTimeFor(m) {
 		if m.Verb == terms.VerbVeto && !f.hasVeto(&x, m.Capital) {
 			x.Kind = NoPower
 		} else if v.outran(m) && x.Kind != NoExtension {
@@ -45,7 +47,7 @@ func (f *finder) checkMove(step int, item *sim.Item) {
 }
 
 // kindOfRefusal says why a move about a vote, which can be nil, was refused.
-func (f *finder) kindOfRefusal(item *sim.Item, v *vote) Kind {
+func (f *finder) kindOfRefusal(item *sim.Item, v *vote, why *terms.Result) Kind {
 	m, p := item.Move, f.plan(item.Move.Plan)
 	makesText := m.Verb == terms.VerbPropose || m.Verb == terms.VerbAmend
 	isRecorded := func(other *sim.Item) bool { return other.Kind == sim.ItemMove && other.Move.Code == "" }
@@ -63,7 +65,7 @@ func (f *finder) kindOfRefusal(item *sim.Item, v *vote) Kind {
 		return Delayed
 	case m.Code == terms.RefusedUnknown && m.Plan != "" && m.Verb != terms.VerbPropose && len(p.votes) == 0:
 		return Unproposed
-	case !isOver || m.Code == terms.RefusedVersion:
+	case !isOver || !why.IsOfTime():
 		return Refused
 	case v.wasLostByLastAnswer() && v.hadTimeFor(m):
 		return ClosedEarly

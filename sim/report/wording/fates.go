@@ -3,7 +3,6 @@ package wording
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
@@ -49,28 +48,12 @@ func (w Words) WhyHeld(verb string, a *sim.Awaited) string {
 	return cmp.Or(forReplacedText(a), verb+" for "+w.awaitedMove(a))
 }
 
-// InVain writes as a clause why a withheld move does not count.
-func (w Words) InVain(m *terms.Move, a *sim.Awaited) string {
-	isSuccessor := m.Draft != nil && len(m.Draft.Replaces) > 0
-	if isSuccessor && (a == nil || a.Verb == "") {
-		return "it depended on the adoption of what it replaces"
-	}
-	return "it " + w.dependence(a)
-}
-
 // dependence says, without a subject, what a withheld move lacked.
 func (w Words) dependence(a *sim.Awaited) string {
 	if a == nil || a.Verb == "" && a.Stage == "" {
 		return "depended on the plan reaching the same point as in the fault-free run"
 	}
 	return cmp.Or(forReplacedText(a), "depended on "+w.awaitedMove(a))
-}
-
-// MissedStage says why a move is refused, if the stage that asked it has passed meanwhile. The rules only see
-// that the next one does not ask it.
-func MissedStage(f *sim.Fate) string {
-	hasPassed := slices.ContainsFunc(f.Missed, func(e terms.Event) bool { return e.Kind == terms.EventStagePassed })
-	return terse.Only(hasPassed && f.Code == terms.RefusedNotAllowed, "voting in its stage has closed")
 }
 
 // Waited says how long a move had to wait, and why. It returns "" if no scenario time passed.
