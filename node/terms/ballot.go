@@ -222,3 +222,11 @@ func (b *Ballot) consenting(who []string) []Position {
 		return Absent
 	})
 }
+
+func (b *Ballot) voterIDs() []string {
+	ids := make([]string, len(b.voters))
+	for i := range b.voters {
+		ids[i] = b.voters[i].ID
+	}
+	return ids
+}

@@ -33,13 +33,7 @@ func (s *State) askForTime(p *plan, at place, m *Move) *refusal {
 	}
 	request.Consent = s.inOrder(with(request.Consent, m.Capital))
 	a.Delays = slices.DeleteFunc(a.Delays, isThis)
-	answers := make([]extensionAnswer, len(deciders))
-	for i, id := range deciders {
-		if answers[i] = (extensionAnswer{Capital: id, Position: Object}); slices.Contains(request.Consent, id) {
-			answers[i].Position = Consent
-		}
-	}
-	if !s.winsExtension(p, answers) {
+	if !s.winsExtension(p, answersOf(deciders, request.Consent, objecting)) {
 		a.Delays = append(a.Delays, request)
 		slices.SortFunc(a.Delays, func(x, y Delay) int { return s.steps[x.Step].first - s.steps[y.Step].first })
 		return nil
@@ -55,6 +49,19 @@ func (s *State) askForTime(p *plan, at place, m *Move) *refusal {
 	}
 	return nil
 }
+
+// answersOf returns a consent for each decider that agrees, and for each other the position that "others" gives it.
+func answersOf(deciders, agreeing []string, others func(id string) Position) []extensionAnswer {
+	answers := make([]extensionAnswer, len(deciders))
+	for i, id := range deciders {
+		if answers[i] = (extensionAnswer{Capital: id, Position: Consent}); !slices.Contains(agreeing, id) {
+			answers[i].Position = others(id)
+		}
+	}
+	return answers
+}
+
+func objecting(string) Position { return Object }
 
 // partsToMove returns the indexes of the parts of a step whose deadline a request would move. If
 // there are none, it returns the reason.

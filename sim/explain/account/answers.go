@@ -30,7 +30,7 @@ func (b *Book) Plan(v *terms.PlanView) *Plan {
 		}
 		p.Answers = slices.Clone(p.Stages[0].Answers)
 	default:
-		p.Amendment = vote.amendment
+		p.Amendment, p.Requests = vote.amendment, b.withRequests().RequestsOn(v.ID)
 		for _, s := range vote.stages {
 			p.Stages = append(p.Stages, b.stage(v.ID, s, &v.Tally))
 		}

@@ -11,11 +11,13 @@ import (
 
 // This file says who decides on a plan. An admission can change weights, and only the rules know which of them count.
 
-// rules replays the record on demand. Most records have no admission, and are never replayed.
+// rules replays the record on demand. Most records have no admission and no request, and are never replayed.
 type rules struct {
 	state    *terms.State  // nil if the book has not taken the founding
 	pending  []*terms.Move // taken by the book, and not yet by the state
 	isNeeded bool          // the book's charter may have other capitals or weights than a plan
+
+	hasRequests bool // some move can have opened one
 }
 
 // keepForRules notes an entry that the book has taken.
@@ -28,7 +30,30 @@ func (b *Book) keepForRules(e *terms.Entry) {
 	}
 	if r.state != nil {
 		r.pending = append(r.pending, m)
+		r.hasRequests = r.hasRequests || m.Verb == terms.VerbExtend || m.Subject() != ""
 	}
+}
+
+// present returns the state after the entries so far.
+func (r *rules) present() *terms.State {
+	for ; len(r.pending) > 0; r.pending = r.pending[1:] {
+		r.state.Apply(r.pending[0])
+	}
+	return r.state
+}
+
+// Requests and MemberRequests are like those of [terms.State].
+func (b *Book) Requests() []terms.Request       { return b.withRequests().Requests() }
+func (b *Book) MemberRequests() []terms.Request { return b.withRequests().MemberRequests() }
+
+var noRequests = terms.New(terms.Options{})
+
+// withRequests returns the present state, or an empty one if the record has no request.
+func (b *Book) withRequests() *terms.State {
+	if !b.rules.hasRequests {
+		return noRequests
+	}
+	return b.rules.present()
 }
 
 func isAdmission(e terms.Event) bool { return e.Kind == terms.EventAdmitted }
@@ -46,10 +71,7 @@ func (b *Book) admit(x *terms.Capital) {
 // such stage. A view without an ID stands for a plan that is proposed now.
 func (b *Book) Ballot(v *terms.PlanView, stage string) *terms.Ballot {
 	if r := &b.rules; r.isNeeded && r.state != nil {
-		for ; len(r.pending) > 0; r.pending = r.pending[1:] {
-			r.state.Apply(r.pending[0])
-		}
-		if ballot := r.state.BallotOf(v, stage); ballot != nil {
+		if ballot := r.present().BallotOf(v, stage); ballot != nil {
 			return ballot
 		}
 	}

@@ -33,6 +33,7 @@ type PlanEnding struct {
 	ShortWhy   []string // Why or, if that is long, who is in the way and the rule
 	Veto       []string
 	Open       []string
+	Unmet      []string // the requests whose vote or agreement ended first
 	Binds      string
 	Adoption   string   // when it was adopted, and with whose consent
 	Votes      []string // the other answers to an adopted plan; all answers to another
@@ -68,6 +69,7 @@ func (w Words) EndingOf(p *account.Plan, c Circumstances) PlanEnding {
 	name += terse.Only(w.UsesIDs() && v.Title != "" && !IsNameOf(v.ID, v.Title), " "+text.Quoted(v.Title))
 	verb, _ := VerbBefore(p)
 	e.Result = name + verb + e.State + w.VetoedBy(p)
+	e.Open, e.Unmet = w.PlanRequests(p)
 	switch {
 	case v.Version == 0:
 	case v.Agreement != nil:
@@ -132,8 +134,9 @@ func (w Words) addVote(e *PlanEnding, c Circumstances) {
 	}
 	hasFailed := func(a account.Answer) bool { return !a.IsMove() && slices.Contains(c.Failed, a.Capital) }
 	e.Votes = w.tally(slices.DeleteFunc(slices.Clone(p.Present().Answers), hasFailed))
-	e.Open = TextsOf(w.WaitLines(p, c.Failed))
-	e.Lines = slices.Concat(why, linesOf(AboutRule, rule), linesOf(0, deadline), linesOf(AboutWait, e.Open...), Details(AboutTally, e.Votes))
+	e.Open = append(TextsOf(w.WaitLines(p, c.Failed)), e.Open...)
+	e.Lines = slices.Concat(why, linesOf(AboutRule, rule), linesOf(0, deadline), linesOf(0, e.Unmet...), linesOf(AboutWait, e.Open...),
+		Details(AboutTally, e.Votes))
 }
 
 // addAgreement completes the ending of an adopted plan.
@@ -155,9 +158,8 @@ func (w Words) addAgreement(e *PlanEnding) {
 	if IsOver(a) {
 		binds = "It bound "
 	}
-	rest := slices.Concat([]string{binds + e.Binds + "."}, w.ReplacementNotes(p.Replacements), e.Votes)
+	rest := slices.Concat([]string{binds + e.Binds + "."}, w.ReplacementNotes(p.Replacements), e.Votes, e.Unmet)
 	if a.Status == terms.InForce {
-		e.Open = w.Requests(a)
 		rest = slices.Concat(rest, w.AgainstExtension(a), e.Open)
 	}
 	e.Lines = slices.Concat(linesOf(0, e.Adoption), linesOf(AboutWhy, e.Why...), linesOf(AboutVeto, e.Veto...),

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
@@ -160,53 +159,7 @@ func (w Words) WaitLines(p *account.Plan, failed []string) []Line {
 		ends = append(ends, w.byCall(o))
 	}
 	how := terse.Only(o.Closes == 0, "There is no deadline. ") + "The wait ends " + text.Join(ends, "or") + "."
-	lines := []Line{{Text: w.waitsFor(o), Kind: AboutWait}, {Text: how, Kind: AboutWait}}
-	if o.MoreTime != nil {
-		lines = append(lines, Line{Text: w.requestForTime(o), Kind: AboutWait})
-	}
-	return lines
-}
-
-// requestForTime says who has asked for a longer vote, and whom the request still needs.
-func (w Words) requestForTime(o *openVote) string {
-	asking, longer := o.MoreTime.Consent, "by "+Span(o.MoreTime.For.After)
-	if at := o.MoreTime.For.At; at != 0 {
-		longer = "until " + w.Closing(at)
-	}
-	request := w.Do(asking, "wants", "want") + " to extend the vote " + longer + "."
-	needed, helpful := o.missingFromRequest()
-	if gone := terse.Filter(needed, w.Book.IsExpelled); len(gone) > 0 {
-		return request + " The request cannot be granted while " + w.Amid(gone) + " " + w.Are(gone) + " expelled."
-	}
-	var lacks []string
-	if len(needed) > 0 {
-		lacks = append(lacks, w.Amid(needed))
-	}
-	if len(helpful) > 0 {
-		lacks = append(lacks, "more support, which "+w.Amid(helpful)+" can give")
-	}
-	if lacks == nil { // an expulsion can leave those who have asked as the only ones who decide
-		return request + " The request has not been approved."
-	}
-	return request + " The request still needs " + strings.Join(lacks, ", and ") + "."
-}
-
-// missingFromRequest returns the capitals without whom the vote cannot be extended and, if these are not enough, the other voters.
-func (o *openVote) missingFromRequest() (needed, helpful []string) {
-	asking := o.MoreTime.Consent
-	if len(o.callers) > 0 {
-		return Without(o.callers, asking), nil
-	}
-	voters := terse.Each(o.ballot.Voters(), func(v terms.Voter) string { return v.ID })
-	winsWithout := func(others ...string) bool {
-		return Wins(o.ballot, &terms.Tally{Consent: Without(voters, others), Object: others})
-	}
-	others := Without(voters, asking)
-	needed = terse.Filter(others, func(id string) bool { return !winsWithout(id) })
-	if rest := Without(others, needed); !winsWithout(rest...) {
-		helpful = Without(rest, o.away)
-	}
-	return needed, helpful
+	return linesOf(AboutWait, w.waitsFor(o), how)
 }
 
 // waitsFor says what a vote lacks.

@@ -120,30 +120,3 @@ func (w Words) AgainstExtension(a *terms.Agreement) []string {
 	}
 	return []string{w.Do(x.Tally.Object, "is", "are") + " against an extension."}
 }
-
-// Requests returns sentences about the open requests to extend an agreement, or to move a deadline.
-func (w Words) Requests(a *terms.Agreement) (lines []string) {
-	longer := func(m terms.Moment, to string) string {
-		if m.At != 0 {
-			return " " + to + " " + w.Until(m.At)
-		}
-		return terse.Only(m.After != 0, " by "+Span(m.After))
-	}
-	if x := a.Extension; x != nil && isRequested(x) {
-		votes := strings.Join(w.tally(w.Book.Extension(&x.Tally)), "; ")
-		if slices.ContainsFunc(x.Ends, func(e terms.NamedEnd) bool { return e.For != x.For }) {
-			ends := terse.Each(x.Ends, func(e terms.NamedEnd) string { return w.Name(e.Capital) + longer(e.For, "until") })
-			lines = append(lines, "Votes on an extension: "+votes+
-				". Longest extension each capital accepts: "+strings.Join(ends, "; ")+".")
-		} else {
-			lines = append(lines, "Votes on an extension"+longer(x.For, "until")+": "+votes+".")
-		}
-	}
-	for _, d := range a.Delays {
-		if len(d.Consent) > 0 {
-			lines = append(lines, w.Do(d.Consent, "wants", "want")+
-				" to move the deadline for "+w.Step(d.Step)+longer(d.For, "to")+". The request has not been approved.")
-		}
-	}
-	return lines
-}

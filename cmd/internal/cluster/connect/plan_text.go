@@ -27,6 +27,8 @@ type ToldPlans struct {
 	// The table of the terms in force among these plans. The text is "" if there are none.
 	InForceText string
 	InForceJSON any
+
+	Requests []terms.Request // on all plans; those that were not granted
 }
 
 // PlanText returns the Text and the JSON of [TellPlans].
@@ -83,7 +85,7 @@ func TellPlans(ctx context.Context, e *console.Env, c *cli.Context, s *Session, 
 		blocks = append(blocks, e.Wrap(c, note))
 	}
 	table := words.TermsInForce(plans)
-	return ToldPlans{strings.Join(blocks, "\n"), asJSON, table.Text(e.Style(c)), table.JSON()}, nil
+	return ToldPlans{strings.Join(blocks, "\n"), asJSON, table.Text(e.Style(c)), table.JSON(), words.Book.Requests()}, nil
 }
 
 // lazyNetwork returns n or, if that is nil, finds out at the first call who reaches whom.

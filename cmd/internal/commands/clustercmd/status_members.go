@@ -1,7 +1,6 @@
 package clustercmd
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -15,8 +14,10 @@ import (
 	"github.com/parley-sim/parley/sim/report/wording"
 )
 
-// membersText has the rule for new plans once the members have changed, and the open proposals to change them.
-func membersText(ctx context.Context, s *connect.Session, st *host.ConferenceStatus) (notes string) {
+// readMembers returns the rule for new plans once the members have changed, and the open proposals to change them.
+// It also sets these for --json, since the record is not read while there is no plan.
+func (shown *shownStatus) readMembers(ctx context.Context, s *connect.Session) (notes string) {
+	st := shown.ConferenceStatus
 	at := slices.IndexFunc(s.Peers, func(p host.Peer) bool { return p.Capital == st.ReadAt })
 	if at < 0 {
 		return ""
@@ -46,16 +47,21 @@ func membersText(ctx context.Context, s *connect.Session, st *host.ConferenceSta
 	if counted := console.Those(st.Network.Expelled, isCounted); len(counted) > 0 {
 		notes += "Expelled, but still counted by the voting rule: " + console.And(counted) + ".\n"
 	}
+	shown.Requests = slices.DeleteFunc(shown.Requests, func(r terms.Request) bool { return r.Plan == "" })
+	isMember := func(id string) bool { return slices.Contains(connect.MembersOf(list), id) }
 	for _, o := range list.Motions {
-		aim := string(o.Verb) + " " + o.Capital
-		isMember := slices.Contains(connect.MembersOf(list), o.Capital)
-		if isMember && o.Verb == terms.VerbAdmit {
+		if len(o.By) == 0 {
+			continue
+		}
+		request, aim := charter.RequestOf(&o, isMember), string(o.Verb)+" "+o.Capital
+		shown.Requests = append(shown.Requests, request)
+		if request.OnlyVoters && o.Verb == terms.VerbAdmit {
 			aim = "give " + o.Capital + " a vote"
-		} else if !isMember && o.Verb == terms.VerbExpel {
+		} else if request.OnlyVoters {
 			aim = "remove " + o.Capital + " from the voters"
 		}
-		agreed := cmp.Or(strings.Join(o.By, ", "), "nobody")
-		notes += fmt.Sprintf("Open proposal to %s (agreed: %s). %s\n", aim, agreed, connect.WouldNeed(*charter, list, &o))
+		notes += fmt.Sprintf("Open proposal to %s (agreed: %s). %s %s\n", aim, strings.Join(o.By, ", "),
+			connect.WouldNeed(*charter, list, &o), wording.WordsForCommands(charter).Lacks(request))
 	}
 	return wording.Clean(notes) + "\n" + cure
 }

@@ -62,7 +62,7 @@ func (shown *shownStatus) readPlans(ctx context.Context, e *console.Env, c *cli.
 	st := shown.ConferenceStatus
 	told, err := connect.TellPlans(ctx, e, c, s, st.Plans, st.Pledges, st.Network)
 	if err == nil {
-		shown.Plans, shown.InForce = told.JSON, told.InForceJSON
+		shown.Plans, shown.InForce, shown.Requests = told.JSON, told.InForceJSON, told.Requests
 		return told.Text
 	}
 	shown.RecordUnread = true

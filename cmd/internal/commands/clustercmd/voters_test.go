@@ -262,7 +262,7 @@ func (k *talks) checkOutputs() {
 	}
 	next := k.state.Clone()
 	apply(next, membersOf(next)[0], proposal("next"))
-	k.checkRule("status", membersText(ctx, s, status), next, "next")
+	k.checkRule("status", (&shownStatus{ConferenceStatus: status}).readMembers(ctx, s), next, "next")
 	k.checkRule("the page's head", pageRule, next, "next")
 }
 
