@@ -127,3 +127,22 @@ func (c *Charter) RequestOf(o *MotionView, isMember func(id string) bool) Reques
 		return err == nil && ballot.Verdict(ballot.consenting(agreeing), false) == Won
 	})
 }
+
+// JointDeadline returns the date that several capitals must name when they ask together for a longer vote, or 0 if the
+// duration of m will do. If one of them has asked before, the rules would read a duration by the order of their moves:
+// as late support for the last grant, or as a new request.
+func (s *State) JointDeadline(m *Move, capitals []string) Instant {
+	p := s.find(m.Plan)
+	isOnVote := m.Verb == VerbExtend && m.Step == "" && p != nil && p.Outcome == Open && p.Closes != 0
+	if !isOnVote || m.For == 0 || m.Until != 0 || len(capitals) < 2 {
+		return 0
+	}
+	asked := p.Granted.To
+	if p.MoreTime != nil {
+		asked = slices.Concat(asked, p.MoreTime.Consent)
+	}
+	if !slices.ContainsFunc(capitals, func(id string) bool { return slices.Contains(asked, id) }) {
+		return 0
+	}
+	return s.charter.Zone.From(p.Closes, Moment{After: m.For})
+}

@@ -144,17 +144,10 @@ func needsVersionOfVote(s *connect.Session, m *terms.Move) bool {
 // A request that names it cannot extend the agreement by arriving late.
 // A move that is retried keeps the version that it was recorded with.
 func versionOfVote(ctx context.Context, c *cli.Context, s *connect.Session, view *ownView, m *terms.Move) int {
-	var retried *terms.Move
 	if c.IsSet("number") {
-		_ = s.EachMove(ctx, 1, node.Local, func(x *terms.Entry) error { // if no node answers, the move will say so
-			if x.Move.Capital == m.Capital && x.Move.Number == c.Uint64("number") {
-				retried = new(x.Move)
-			}
-			return nil
-		})
-	}
-	if retried != nil {
-		return retried.Version
+		if retried := retriedMove(ctx, s, m.Capital, c.Uint64("number")); retried.Verb != "" {
+			return retried.Version
+		}
 	}
 	plan, found := connect.PlanIn(&view.state, m.Plan)
 	if !found {
@@ -164,4 +157,36 @@ func versionOfVote(ctx context.Context, c *cli.Context, s *connect.Session, view
 		return plan.Version
 	}
 	return 0
+}
+
+// nameDeadline writes the date of a joint request for a longer vote into the move and its request, if one is needed.
+// A move that is retried keeps the date that it was recorded with.
+func (j *joint) nameDeadline(ctx context.Context, s *connect.Session, m, request *terms.Move) error {
+	switch {
+	case request.Number != 0:
+		j.until = retriedMove(ctx, s, m.Capital, request.Number).Until
+	case j.length == terms.Moment{} && len(j.remaining) > 1: // the first turn that sends
+		latest := new(*s)
+		_, latest.Reader = s.FurthestNode(ctx)
+		r, err := rehearse(ctx, latest)
+		if r == nil {
+			return err
+		}
+		j.until = r.state.JointDeadline(m, j.remaining)
+	}
+	if j.until != 0 && m.For != 0 {
+		m.For, m.Until, request.For, request.Until = 0, j.until, 0, j.until
+	}
+	return nil
+}
+
+// retriedMove returns the move that a capital has made with a number. It is zero if the record lacks it.
+func retriedMove(ctx context.Context, s *connect.Session, capital string, number uint64) (m terms.Move) {
+	_ = s.EachMove(ctx, 1, node.Local, func(x *terms.Entry) error { // if no node answers, the move will say so
+		if x.Move.Capital == capital && x.Move.Number == number {
+			m = x.Move
+		}
+		return nil
+	})
+	return m
 }

@@ -34,9 +34,10 @@ type joint struct {
 	turns   int       // how many capitals have had their turn
 	current *int      // see submitNew; nil until a turn has needed it
 
-	view        ownView      // only for extend
-	length      terms.Moment // of the extension that the first has asked for
-	voteVersion int          // of the open plan for which the first has asked more time
+	view        ownView       // only for extend
+	length      terms.Moment  // of the extension that the first has asked for
+	until       terms.Instant // that all name instead of their duration, or 0: see [terms.State.JointDeadline]
+	voteVersion int           // of the open plan for which the first has asked more time
 
 	session    *connect.Session // in which that text was made
 	isRecorded bool             // the move of the present turn is in the record, so it must not be retried
