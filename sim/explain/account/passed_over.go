@@ -19,19 +19,21 @@ type PassedOver struct {
 	Vetoed  *PastVeto // can be nil
 
 	ConsentedLater bool // explicitly, in the last stage that has passed
+	WasExpelled    bool // for a part of the vote, and not when that stage passed
 }
 
 // passage is a stage that has passed.
 type passage struct {
-	stage   *stage
-	outline *terms.PlanView // the plan at that moment
-	holders []string        // those that were passed over
+	stage    *stage
+	outline  *terms.PlanView // the plan at that moment
+	holders  []string        // those that were passed over
+	expelled []string        // see vote.expelled
 }
 
 // notePassage keeps the stage that has just passed. Its holders are found by [Book.findHolders].
 func (b *Book) notePassage(plan string) {
 	v := b.votes[plan]
-	x := &passage{stage: v.present(), outline: b.Outline(plan)}
+	x := &passage{stage: v.present(), outline: b.Outline(plan), expelled: v.expelled}
 	v.passages, b.newPassages = append(v.passages, x), append(b.newPassages, x)
 }
 
@@ -53,6 +55,7 @@ func (b *Book) findHolders() {
 				v.recalled[capital] = b.pastNo(seat{x.outline.ID, capital}, x.outline.Terms)
 			}
 		}
+		v.overridden = b.vetoesAgainst(x.outline)
 	}
 	b.newPassages = nil
 }
@@ -74,6 +77,7 @@ func (b *Book) PassedOver(plan string) (all []PassedOver) {
 				all = append(all, PassedOver{
 					Answer: a, Version: s.version, Closed: terms.Closing(s.end.Detail), Caller: s.caller,
 					Vetoed:         v.recalled[a.Capital],
+					WasExpelled:    slices.Contains(x.expelled, a.Capital) && a.Away != Expelled,
 					ConsentedLater: consents(last.moves[a.Capital]) && slices.Contains(last.end.Tally.Consent, a.Capital),
 				})
 			}

@@ -44,20 +44,30 @@ func (b *Book) EvadedVetoes(plan string) (all []PastVeto) {
 }
 
 // OverriddenVetoes returns the vetoes against values of an adopted text, whose capitals have not consented to it.
-// That happens if an amendment leaves a plan in a later stage. It leaves out those in [Plan.PassedOver].
+// That happens if an amendment leaves a plan in a later stage, or if the veto is on another plan. It leaves out
+// those in [Plan.PassedOver].
 func (b *Book) OverriddenVetoes(p *Plan) (all []PastVeto) {
-	v := p.View
-	if v.Outcome != terms.Adopted || v.Version < 2 {
+	v := b.votes[p.View.ID]
+	if p.View.Outcome != terms.Adopted || !v.isAt(p.View) {
 		return nil
 	}
-	for _, capital := range b.history.vetoers {
-		hasConsented := slices.ContainsFunc(p.Present().Answers, func(a Answer) bool { return a.Capital == capital && a.Is == Consented })
-		isTold := slices.ContainsFunc(p.PassedOver, func(x PassedOver) bool { return x.Answer.Capital == capital && x.Vetoed != nil })
-		if hasConsented || isTold {
-			continue
+	for _, past := range v.overridden {
+		answer := p.Answer(past.Capital)
+		isTold := slices.ContainsFunc(p.PassedOver, func(x PassedOver) bool { return x.Answer.Capital == past.Capital && x.Vetoed != nil })
+		if !isTold && (answer == nil || answer.Is != Consented) {
+			all = append(all, past)
 		}
+	}
+	return all
+}
+
+// vetoesAgainst returns the vetoes against values of a plan: those on its earlier versions, and those that stand on other plans.
+func (b *Book) vetoesAgainst(v *terms.PlanView) (all []PastVeto) {
+	for _, capital := range b.history.vetoers {
 		past := b.history.recall(seat{v.ID, capital}, v.Terms)
-		if past != nil && past.Plan == v.ID && past.Version != v.Version && past.Unchanged != nil {
+		switch {
+		case past == nil || past.Unchanged == nil:
+		case past.Plan == v.ID && past.Version != v.Version, past.Plan != v.ID && b.votes[past.Plan].vetoes[capital] != nil:
 			all = append(all, *past)
 		}
 	}

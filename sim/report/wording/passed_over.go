@@ -27,7 +27,11 @@ func (w Words) passedOverLines(p *account.Plan) []string {
 	missing := Grouped(untold, HolderOf, func(x account.PassedOver, who []string) string {
 		return w.MissingVote(p.View, x, who) + w.failedAttempt(x, who) + w.LaterConsent(x, who)
 	})
-	return terse.Each(append(w.PastVetoes(p.View, p.PassedOver), missing...), func(clause string) string { return clause + "." })
+	wasExpelled := func(x account.PassedOver) bool { return x.WasExpelled }
+	expelled := Grouped(terse.Filter(p.PassedOver, wasExpelled), HolderOf, func(_ account.PassedOver, who []string) string {
+		return w.Do(who, "was", "were") + " expelled for part of the vote"
+	})
+	return terse.Each(slices.Concat(w.PastVetoes(p.View, p.PassedOver), missing, expelled), func(clause string) string { return clause + "." })
 }
 
 // overriddenVetoLines names the capitals that vetoed values of an adopted text, and have not consented to that text.
@@ -36,7 +40,8 @@ func (w Words) overriddenVetoLines(p *account.Plan) []string {
 		return nil
 	}
 	return Grouped(w.Book.OverriddenVetoes(p), VetoerOf, func(x account.PastVeto, who []string) string {
-		return fmt.Sprintf("%s, but v%d was adopted without %s consent.", w.PastVeto(x, who), p.View.Version, w.Its(who))
+		plan := terse.Only(x.Plan != p.View.ID, w.Plan(p.View.ID)+" ")
+		return fmt.Sprintf("%s, but %sv%d was adopted without %s consent.", w.PastVeto(x, who), plan, p.View.Version, w.Its(who))
 	})
 }
 
