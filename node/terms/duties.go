@@ -148,5 +148,10 @@ func (s *State) moveOnParts(p *plan, at place, m *Move) *refusal {
 		return refuse(RefusedNotAllowed, "%s needs no verification: each part counts as soon as its capital reports it as done",
 			stepID(m.Step))
 	}
+	if last := slices.MaxFunc(a.Steps[at.first:at.end], saidEarlier); s.wasSaidInEarlierPeriod(&last) {
+		return last.refuseEndedPeriod()
+	}
 	return refuse(RefusedState, "nothing to confirm or deny: no part of %s is awaiting confirmation", stepID(m.Step))
 }
+
+func saidEarlier(x, y step) int { return cmp.Compare(x.Facts.Said, y.Facts.Said) }

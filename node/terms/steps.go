@@ -71,6 +71,10 @@ func (s *State) wasSaidInEarlierPeriod(x *step) bool {
 	return x.Period > 1 && x.Facts.Said != 0 && x.Facts.Said <= s.charter.Zone.From(x.Began, Moment{After: x.Every.times(x.Period - 1)})
 }
 
+func (x *step) refuseEndedPeriod() *refusal {
+	return refuse(RefusedState, "too late: %s was last reported as done on %s, for a period that has ended", stepID(x.ID), x.Facts.Said)
+}
+
 // moveOnPart carries out the verbs do, confirm and object for the i-th step of a plan.
 func (s *State) moveOnPart(p *plan, i int, m *Move) *refusal {
 	x, body := &p.Agreement.Steps[i], cmp.Or(p.Draft.Steps[i].VerifiedBy, p.Draft.VerifiedBy)
@@ -89,7 +93,7 @@ func (s *State) moveOnPart(p *plan, i int, m *Move) *refusal {
 	case x.Is == StepDone:
 		return refuse(RefusedState, "%s is already done", stepID(x.ID))
 	case m.Verb != VerbDo && x.Claimed == 0 && s.wasSaidInEarlierPeriod(x):
-		return refuse(RefusedState, "too late: %s was last reported as done on %s, for a period that has ended", stepID(x.ID), x.Facts.Said)
+		return x.refuseEndedPeriod()
 	case m.Verb != VerbDo && x.Claimed == 0:
 		return refuse(RefusedState, "nothing to confirm or deny: %s has not reported %s as done, or its claim was denied",
 			capitalID(x.By), stepID(x.ID))

@@ -38,7 +38,7 @@ func TestAnAnswerNamesTheTermThatWasMeant(t *testing.T) {
 	// A file cannot cite an unknown term, but a typed move can.
 	got := answerToConsent(t, func(e *terms.Entry) {
 		e.Move.Verb, e.Move.Citing = terms.VerbObject, []string{"bufer"}
-		e.Result.Refused, e.Result.Code = true, terms.RefusedUnknown
+		e.Result.Refused, e.Result.Code, e.Result.Reason = true, terms.RefusedUnknown, `truce has no term "bufer"`
 	})
 	if want := `no term "bufer"; did you mean "buffer"?`; !strings.Contains(got, want) {
 		t.Errorf("%q is missing in\n%s", want, got)

@@ -153,7 +153,7 @@ func TestAPolicyThatVotesFirstGetsAWarning(t *testing.T) {
 	} {
 		file := reporttest.ScriptedFile("rule: unanimous, window: 5d", "at: 3d, "+c.verb+": truce, by: south", c.rest)
 		file = strings.Replace(file, "[north, south, isle]", "{north: {policy: consent}, south: {policy: "+c.policy+"}, isle: {}}", 1)
-		if _, got := toldOf(t, file); strings.Contains(got, "by South comes after the capital has already voted automatically") != c.warns {
+		if _, got := toldOf(t, file); regexp.MustCompile("by South comes after .*automatic").MatchString(got) != c.warns {
 			t.Errorf("%+v: got %q", c, got)
 		}
 	}

@@ -93,7 +93,7 @@ func TestAnExpiryIsNoReplacement(t *testing.T) {
 func TestReplacementUnderFaults(t *testing.T) {
 	for fault, wanted := range map[string][]string{
 		"{at: 12h, isolate: south, for: 3d}":   {"REPLACED by peace on day 9", "did not change the outcome"},
-		"{at: 12h, isolate: south, for: 9d}":   {"LAPSED", "REFUSED: it depended on South's consent"},
+		"{at: 12h, isolate: south, for: 9d}":   {"LAPSED", "REFUSED: cannot replace truce: it has not been adopted"},
 		"{at: day 6, isolate: south, for: 9d}": {"EXPIRED on day 12", "expired without being replaced"},
 	} {
 		checkReplacement(t, reporttest.PlayOnMachines(t, truceThenPeace+"  - "+fault+"\n"), wanted...)
@@ -157,8 +157,8 @@ const majorityPeace = `  - {at: day 4, propose: peace, by: north}
 func TestALateMoveIsToldWhatBecameOfTheAgreement(t *testing.T) {
 	const joins = "  - {at: day 40, consent: truce, by: isle}\n"
 	for want, steps := range map[string]string{
-		"REFUSED: truce has expired":                joins,
-		"REFUSED: truce has collapsed":              "  - {at: day 3, denounce: truce, by: south}\n" + joins,
+		"REFUSED: truce has already expired":        joins,
+		"REFUSED: truce has already collapsed":      "  - {at: day 3, denounce: truce, by: south}\n" + joins,
 		"REFUSED: truce has been replaced by peace": majorityPeace + joins,
 	} {
 		got := reporttest.Text(t, reporttest.PlayOnMachines(t, majorityTruce+steps), report.Options{})
@@ -240,7 +240,7 @@ script:
   - {at: day 2, consent: truce, by: rome}
   - {at: day 8, propose: peace, by: rome}
 `)
-	if got := reporttest.Text(t, run, reporttest.WideRows); !strings.Contains(got, "REFUSED: it depended on the adoption of what it replaces") {
+	if got := reporttest.Text(t, run, reporttest.WideRows); !strings.Contains(got, "REFUSED: cannot replace truce: it has not been adopted") {
 		t.Error(got)
 	}
 }

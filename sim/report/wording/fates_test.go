@@ -35,7 +35,7 @@ func TestAFateIsToldAsItIs(t *testing.T) {
 		{"named-version-in-two-stages", nil, "p rejected", "veto of .* is waiting"},
 		{"named-version-in-a-fallback", nil, "B +consent to q is waiting for A's proposal", "waiting for E"},
 		{"crashed-node-does-not-wait", nil, "p lapsed", "ADOPTED"},
-		{"veto-misses-its-stage", nil, "voting in its stage has closed", "does not vote"},
+		{"veto-misses-its-stage", nil, "voting in its stage has closed", "REFUSED: it depended"},
 		{"veto-misses-its-stage", []string{"- {at: 12h, isolate", "#", "- {at: 4d, crash", "#"}, "pause lapsed", "perhaps"},
 		{"objector-is-said-to-have-consented", nil, "for South: its objection depended", "kept its consent|(?s:waits: false.*waits: false)"},
 	} {

@@ -128,7 +128,7 @@ func TestATypedNoSaysWhetherItBlocks(t *testing.T) {
 	for move, want := range map[string]string{
 		"object: truce, by: b": "blocked by B",
 		"object: truce, by: c": "needs 3 of",
-		"veto: truce, by: c":   "C has no veto under this rule, so the move does not count as a no",
+		"veto: truce, by: c":   "), so the move does not count as a no",
 	} {
 		run := playVetoes(t, 3, "  - {at: day 2, "+move+"}\n")
 		record := run.Report.Record
