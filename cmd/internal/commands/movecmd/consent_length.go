@@ -97,7 +97,7 @@ func chooseLength(ctx context.Context, c *cli.Context, s *connect.Session, own *
 	if err != nil {
 		return err
 	}
-	if retried := retriedIn(record, c, m); retried != nil {
+	if retried := numbered(record, m.Capital, c.Uint64("number")); retried.Verb != "" {
 		m.For, m.Until = retried.For, retried.Until
 		return nil
 	}
@@ -140,8 +140,7 @@ func needsVersionOfVote(s *connect.Session, m *terms.Move) bool {
 // A move that is retried keeps the version that it was recorded with.
 func versionOfVote(ctx context.Context, c *cli.Context, s *connect.Session, view *ownView, m *terms.Move) int {
 	if c.IsSet("number") {
-		record, _ := s.Excerpt(ctx, focusOn(m), node.Local) // if no node answers, the move will say so
-		if retried := retriedIn(record, c, m); retried != nil {
+		if retried := retriedMove(ctx, s, m, c.Uint64("number")); retried.Verb != "" {
 			return retried.Version
 		}
 	}
@@ -155,12 +154,38 @@ func versionOfVote(ctx context.Context, c *cli.Context, s *connect.Session, view
 	return 0
 }
 
-// retriedIn returns the move that --number names, or nil.
-func retriedIn(record []terms.Entry, c *cli.Context, m *terms.Move) *terms.Move {
-	for i := range record {
-		if x := &record[i].Move; x.Capital == m.Capital && x.Number == c.Uint64("number") {
-			return x
+// nameDeadline writes the date of a joint request for a longer vote into the move and its request, if one is needed.
+// A move that is retried keeps the date that it was recorded with.
+func (j *joint) nameDeadline(ctx context.Context, s *connect.Session, m, request *terms.Move) error {
+	switch {
+	case request.Number != 0:
+		j.until = retriedMove(ctx, s, m, request.Number).Until
+	case j.length == terms.Moment{} && len(j.remaining) > 1: // the first turn that sends
+		latest := new(*s)
+		_, latest.Reader = s.FurthestNode(ctx)
+		r, err := rehearse(ctx, latest)
+		if r == nil {
+			return err
 		}
+		j.until = r.state.JointDeadline(m, j.remaining)
+	}
+	if j.until != 0 && m.For != 0 {
+		m.For, m.Until, request.For, request.Until = 0, j.until, 0, j.until
 	}
 	return nil
+}
+
+// retriedMove returns the recorded move that m repeats with a number. It is zero if the record lacks it.
+func retriedMove(ctx context.Context, s *connect.Session, m *terms.Move, number uint64) terms.Move {
+	record, _ := s.Excerpt(ctx, focusOn(m), node.Local) // if no node answers, the move will say so
+	return numbered(record, m.Capital, number)
+}
+
+func numbered(record []terms.Entry, capital string, number uint64) terms.Move {
+	for i := range record {
+		if m := &record[i].Move; m.Capital == capital && m.Number == number {
+			return *m
+		}
+	}
+	return terms.Move{}
 }
