@@ -29,6 +29,12 @@ func Makers(c *cli.Context) ([]string, error) {
 	if err != nil {
 		return nil, console.Usagef("%v", err)
 	}
+	if c.Command.Name == "extend" { // those who come after a grant begin the next request, so the typed order must not count
+		place := func(id string) int {
+			return slices.IndexFunc(names.Charter.Capitals, func(x terms.Capital) bool { return x.ID == id })
+		}
+		slices.SortStableFunc(ids, func(a, b string) int { return place(a) - place(b) })
+	}
 	named := console.NamesOf(strings.Split(as, ","), names.Capital)
 	isFromGroup := func(id string) bool { return !slices.Contains(named, id) }
 	if len(ids) < 2 || !slices.ContainsFunc(ids, isFromGroup) {

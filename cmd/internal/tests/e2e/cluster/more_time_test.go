@@ -31,3 +31,14 @@ func TestASecondRequestForTimeDoesNotJoinTheFirst(t *testing.T) {
 	m.Want(0, "extend truce --for 3d --as ash,birch", "stays open until")
 	m.Want(0, "extend truce --for 3d --as cedar,birch", "stays open until")
 }
+
+func TestTheOrderOfNamesInAnExtensionDoesNotCount(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	m := upWith(t, "ash birch cedar --rule majority --window 5d")
+	m.Want(0, "propose truce --set zone=closed --lasts 30d --as ash,birch,cedar")
+	out := m.Want(0, "extend truce --for 3d --as cedar,ash")
+	if ash, cedar := strings.Index(out, "Ash wants"), strings.Index(out, "Cedar wants"); ash < 0 || cedar < ash {
+		t.Errorf("the requests are not in the charter's order: %s", out)
+	}
+}
