@@ -88,11 +88,14 @@ func (m Moves) placesFor(f Focus, from int) (places []int32, needed map[string]b
 
 // neededFor returns the topics of a focus, their neighbors in a chain of replacements, and all that these depend on.
 func (x *index) neededFor(f Focus) map[string]bool {
-	wanted := slices.Clone(f.Topics)
+	wanted, shared := slices.Clone(f.Topics), set{}
 	for _, name := range f.Topics {
-		if f.InForceAt > 0 {
-			wanted = append(wanted, x.overlapping(name, f.InForceAt)...)
+		for term := range x.known(name).terms {
+			shared.add(term)
 		}
+	}
+	for term := range shared {
+		wanted = append(wanted, x.sharing(term, f.InForceAt)...)
 	}
 	for _, name := range slices.Clone(wanted) {
 		wanted = slices.AppendSeq(wanted, maps.Keys(x.known(name).near))
@@ -109,13 +112,16 @@ func (x *index) neededFor(f Focus) map[string]bool {
 	return needed
 }
 
-// overlapping returns the agreements that have a term in common with a plan, and had not ended before a move.
-func (x *index) overlapping(plan string, move uint64) (ids []string) {
-	for term := range x.known(plan).terms {
-		for _, id := range x.topics[term].setters {
-			if t := x.topics[id]; t.adoption > 0 && (t.endedWith == 0 || t.endedWith >= move) {
-				ids = append(ids, id)
-			}
+// sharing returns the plans that matter to another plan with the same term. A no to one of them is recalled in the others.
+func (x *index) sharing(term string, inForceAt uint64) (ids []string) {
+	shared := x.topics[term]
+	if shared.isOpposed {
+		return shared.setters
+	}
+	for _, id := range shared.setters {
+		t := x.topics[id]
+		if isInForce := t.adoption > 0 && (t.endedWith == 0 || t.endedWith >= inForceAt); inForceAt > 0 && isInForce {
+			ids = append(ids, id)
 		}
 	}
 	return ids

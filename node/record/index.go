@@ -30,6 +30,7 @@ type topic struct {
 
 	setters   []string // for a term: the plans whose texts have had it
 	terms     set      // for a plan: the reverse
+	isOpposed bool     // for a term: a text with it has met a veto or an objection
 	adoption  uint64   // for a plan: the log index of its adoption
 	endedWith uint64   // for a plan: the number of the move with which its agreement ended
 }
@@ -164,6 +165,11 @@ func (x *index) link(name string, others []string, m *terms.Move) {
 	t, text := x.topic(name), m.Set
 	x.needTabled(name, m.Term)
 	x.needTabled(name, m.Of...)
+	if m.Verb == terms.VerbVeto || m.Verb == terms.VerbObject && m.IsAnswer() {
+		for term := range t.terms {
+			x.topics[term].isOpposed = true
+		}
+	}
 	if m.If != nil {
 		x.needFor(name, *m.If)
 	}

@@ -26,7 +26,7 @@ func TestAnExcerptTellsWhatTheRecordTells(t *testing.T) {
 		recordOf := func(file string) []terms.Entry { return reporttest.Play(t, reporttest.Parse(t, file)).Report.Record }
 		for kind, whole := range map[string][]terms.Entry{"open agenda": openTalks(uint64(seed), 80),
 			"several": recordOf(grown.SeveralWithoutFaults(uint64(seed))), "eventful": recordOf(grown.Eventful(uint64(seed)))} {
-			r, moves, state := rand.New(rand.NewPCG(uint64(seed), 0)), record.MovesOf(whole), stateAfter(whole)
+			r, moves, state := rand.New(rand.NewPCG(uint64(seed), 0)), record.MovesOf(whole), stateOfRecord(whole)
 			compare := func(what string, f record.Focus, rest []terms.Entry, tell func([]terms.Entry) string) {
 				before := len(whole) - len(rest)
 				if len(rest) > 0 {
@@ -75,7 +75,7 @@ func TestAnExcerptDoesNotGrowWithTheRecord(t *testing.T) {
 			}
 			k.make(terms.Move{Capital: "a", Verb: terms.VerbSay, Text: "hello"})
 			k.make(terms.Move{Capital: "a", Verb: terms.VerbPropose, Plan: fmt.Sprint("p", i), Draft: draft})
-			k.make(terms.Move{Capital: "b", Verb: terms.VerbConsent, Plan: fmt.Sprint("p", i)})
+			k.make(terms.Move{Capital: "c", Verb: terms.VerbConsent, Plan: fmt.Sprint("p", i)})
 		}
 		if lasting := k.state.LastingAgreements(); len(lasting) != 1 || k.state.Sequence() != uint64(1+3*plans) {
 			t.Fatalf("%d agreements last after %d moves", len(lasting), k.state.Sequence())
@@ -89,6 +89,18 @@ func TestAnExcerptDoesNotGrowWithTheRecord(t *testing.T) {
 	}
 }
 
+func TestAnExcerptHasTheVetoOfTheSameValueInAnotherPlan(t *testing.T) {
+	k := newOpenConference()
+	draft := &terms.Draft{Procedure: "talks", Terms: []terms.Setting{{Term: "buffer", Value: terms.Choice("20 km")}}}
+	k.make(terms.Move{Capital: "a", Verb: terms.VerbPropose, Plan: "first", Draft: draft})
+	k.make(terms.Move{Capital: "c", Verb: terms.VerbVeto, Plan: "first", Citing: []string{"buffer"}})
+	k.make(terms.Move{Capital: "a", Verb: terms.VerbPropose, Plan: "second", Draft: draft})
+	entries := excerptOf(record.MovesOf(k.record), record.FocusOn(k.record[3]), 4)
+	if got := report.Answer(wording.WordsForCommands(k.state.Charter()), "RECORDED:", entries, report.Options{}); !strings.Contains(got, "vetoed") {
+		t.Errorf("the answer does not recall the veto:\n%s", got)
+	}
+}
+
 func excerptOf(moves record.Moves, f record.Focus, before int) (entries []terms.Entry) {
 	for place, e := range moves.Excerpt(f, 0) {
 		if place < before {
@@ -98,7 +110,7 @@ func excerptOf(moves record.Moves, f record.Focus, before int) (entries []terms.
 	return entries
 }
 
-func stateAfter(entries []terms.Entry) *terms.State {
+func stateOfRecord(entries []terms.Entry) *terms.State {
 	state := terms.New(terms.Options{Verify: func(*terms.Submission, []byte) bool { return true }})
 	for i := range entries {
 		state.Apply(&entries[i].Move)
@@ -116,7 +128,7 @@ func planInWords(words wording.Words, v *terms.PlanView, entries []terms.Entry) 
 	return b.String() + string(asJSON)
 }
 
-// openConference is a conference with an open agenda, in which two of three capitals adopt a plan.
+// openConference is a conference with an open agenda, in which two of three capitals adopt a plan, and c has a veto.
 type openConference struct {
 	state  *terms.State
 	record []terms.Entry
@@ -125,8 +137,9 @@ type openConference struct {
 var openCapitals = []string{"a", "b", "c"}
 
 func newOpenConference() *openConference {
+	rule := terms.Rule{Kind: terms.RuleAll, Rules: []terms.Rule{{Kind: terms.RuleYes, N: 2}, {Kind: terms.RuleNoObjectionFrom, Capitals: []string{"c"}}}}
 	charter := &terms.Charter{Conference: "talks", Start: 1_700_000_000, Edition: terms.EditionOpenAgenda.Latest(), Procedures: []terms.Procedure{{
-		Name: "talks", Stages: []terms.Stage{{Name: "vote", Members: openCapitals, Window: 9 * terms.Hour, Rule: terms.Rule{Kind: terms.RuleYes, N: 2}}}}}}
+		Name: "talks", Stages: []terms.Stage{{Name: "vote", Members: openCapitals, Window: 9 * terms.Hour, Rule: rule}}}}}
 	for _, id := range openCapitals {
 		charter.Capitals = append(charter.Capitals, terms.Capital{ID: id, Role: terms.Belligerent})
 	}
@@ -176,6 +189,8 @@ func openTalks(seed uint64, moves int) []terms.Entry {
 			m.Verb, m.Set = terms.VerbAmend, text()
 		case 5, 6:
 			m.Verb, m.Citing = terms.VerbObject, []string{term(), term()}[r.IntN(2):]
+		case 11, 12:
+			m.Capital, m.Verb, m.Citing = "c", terms.VerbVeto, []string{term()}[r.IntN(2):]
 		case 7:
 			m.Verb, m.Plan, m.Text = terms.VerbSay, "", "hello"
 		case 8:
