@@ -60,15 +60,16 @@ func UpTo(excerpt []terms.Entry, move uint64) []terms.Entry {
 	return excerpt[:end:end]
 }
 
-// EachMoveExplained is like EachMove, but first calls show with the earlier moves that are needed to explain these.
-func (s *Session) EachMoveExplained(ctx context.Context, from uint64, show func(*terms.Entry) error) error {
+// EachMoveExplained is like EachMove, but first calls show with the earlier moves that are needed to explain these,
+// and some further plans.
+func (s *Session) EachMoveExplained(ctx context.Context, from uint64, show func(*terms.Entry) error, plans ...string) error {
 	page, err := s.pageFrom(ctx, from, s.Consistency)
 	if err != nil || len(page.Entries) == 0 {
 		return err
 	}
 	var earlier []terms.Entry
 	if focus := record.FocusOn(page.Entries...); from > 1 {
-		focus.All = focus.All || page.Next > 0
+		focus.Topics, focus.All = append(focus.Topics, plans...), focus.All || page.Next > 0
 		if earlier, err = s.Excerpt(ctx, focus, s.Consistency); err != nil {
 			return err
 		}
