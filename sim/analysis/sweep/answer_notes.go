@@ -6,7 +6,9 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim/report/chart"
+	"github.com/parley-sim/parley/sim/text"
 )
 
 // notes are the labelled lines below the tables of an answer.
@@ -55,13 +57,35 @@ func (a *answer) notes() (n notes) {
 	for _, remark := range a.runs.remarks() {
 		n = append(n, chart.Note{Label: "Note", Para: remark})
 	}
-	if a.axis != nil && a.counted.Played < a.runs.Played {
+	n = append(n, a.runsNotes()...)
+	if a.rounds == 0 && a.axis != nil && a.counted.Played < a.runs.Played {
 		n.add("Cases", chart.Plain, "%s; the other runs repeat one of them", withCommas(a.counted.Played))
 	}
 	if a.hasUndrawnCases() && a.runs.Shard == "" {
 		n.add("Note", chart.Unsure, "Some cases were not drawn, and are not counted. To try more, increase --runs.")
 	}
 	return slices.Concat(n, a.seedNotes(), a.expectationNotes())
+}
+
+// runsNotes says how the runs were divided among the cases. The answer for one case or one shard begins with the number of runs.
+func (a *answer) runsNotes() (n notes) {
+	if a.all.cases() == 1 || a.runs.Shard != "" {
+		return nil
+	}
+	if a.rounds == 0 {
+		n.add("Runs", chart.Plain, "%s, of cases drawn at random", withCommas(a.Runs))
+		return n
+	}
+	var same []string
+	if a.seedVaries() {
+		same = append(same, "seeds")
+	}
+	if a.hasRandomFaults() {
+		same = append(same, "random faults")
+	}
+	n.add("Runs", chart.Plain, "%s: %s for each of the %s%s", withCommas(a.Runs), withCommas(a.rounds), amountOf(a.Runs/a.rounds, "case"),
+		terse.Only(a.hasChance, ", with the same "+text.Join(same, "and")))
+	return n
 }
 
 // randomFaultNotes says how long random faults last, since a plan that survives them may not survive a longer one.

@@ -128,7 +128,7 @@ func (a *answer) overview(i int, t tally) []chart.Block {
 		return nil
 	}
 	p := &a.counted.Plans[i]
-	blocks := []chart.Block{sharesChart("How it ended", sharesOf(t, outcomes[:], t.known()), a.hasChance)}
+	blocks := []chart.Block{sharesChart("How it ended", sharesOf(t, outcomes[:], t.known()), a.hasChance && a.runs.hasIntervals())}
 	if t[terms.Adopted] == 0 || t[terms.Adopted] == t.known() {
 		return blocks
 	}
@@ -166,7 +166,7 @@ func (a *answer) inputCharts(i int, strongest conditions) (blocks []chart.Block)
 		}
 	}
 	for _, in := range strongest {
-		blocks = append(blocks, a.counted.classesChart(in.keys[0], &a.counted.Plans[i], a.hasChance))
+		blocks = append(blocks, a.counted.classesChart(in.keys[0], &a.counted.Plans[i], a.hasChance && a.runs.hasIntervals()))
 	}
 	return blocks
 }

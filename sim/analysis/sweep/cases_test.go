@@ -36,7 +36,7 @@ func summaryOf(t *testing.T, text string, change func(*sweep.Result), vary ...st
 }
 
 func TestOnlyEqualRunsArePlayedOnce(t *testing.T) {
-	for more, want := range map[string]int32{"south.replies_in=1d": 3, "seed": 50, "crashes=2/d": 50} {
+	for more, want := range map[string]int32{"south.replies_in=1d": 3, "seed": 48, "crashes=2/d": 48} {
 		w := sweepWith(t, sweep.Config{Text: slowSouth, Runs: 50, Vary: []string{"window=1d,2d,5d", more}})
 		var played atomic.Int32
 		player := w.WithoutRepeats(func(ctx context.Context, run int) (*sweep.Result, error) {

@@ -1,20 +1,45 @@
 package sweep
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/parley-sim/parley/scenarios/model"
+)
 
 // Random draws alone can miss a case, or the end of a range, and an outcome can hold only there.
-// So the last runs of a sweep get the values that must not be missed.
 
 // cover makes the sweep play every case if they fit into its runs, and otherwise both ends of each range.
 func (w *Sweep) cover() {
-	if all := w.conditions(); all.cases() <= float64(w.Runs) {
-		w.coverCases(all)
-	} else {
+	switch all := w.conditions(); {
+	case all.cases() > float64(w.Runs):
 		w.coverEnds(all)
+	case all.cases() == 1:
+	case w.Base.Origin >= model.StoredBy22:
+		w.coverCases(all)
+		w.hasOldDraws = true
+	default:
+		w.balance(all)
 	}
 }
 
-// coverCases gives each case that no run has drawn to a run that repeats another case.
+// balance divides the runs into whole rounds. A round plays each case once, with one seed and one list of
+// random faults, so that luck cannot favour a case.
+func (w *Sweep) balance(all conditions) {
+	cases := 1
+	for _, in := range slices.Backward(all) {
+		in.stride = cases
+		cases *= int(in.count)
+	}
+	for _, in := range w.inputs {
+		if in.isChance() {
+			in.stride = cases
+		}
+	}
+	w.rounds = w.Runs / cases
+	w.Runs = w.rounds * cases
+}
+
+// coverCases is for the results of formats 3 and 4. It gives each case that no run has drawn to a run that repeats another case.
 func (w *Sweep) coverCases(all conditions) {
 	draws := make([]int32, int(all.cases())) // by case
 	missing := len(draws)

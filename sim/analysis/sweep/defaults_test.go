@@ -29,20 +29,6 @@ func TestRandomTimesVaryTheSeed(t *testing.T) {
 	}
 }
 
-func TestEveryCaseIsPlayedIfTheyFit(t *testing.T) {
-	for runs := 12; runs < 40; runs++ {
-		w := sweepWith(t, sweep.Config{Text: slowSouth, Runs: runs, Seed: int64(runs), Direct: true,
-			Vary: []string{"window=1d..4d", "south.replies_in=1h,2h,3h"}})
-		cases := map[string]bool{}
-		for run := 1; run <= runs; run++ {
-			cases[string(w.Unfinished(run).Inputs)] = true
-		}
-		if len(cases) != 12 {
-			t.Errorf("%d runs play %d of 12 cases", runs, len(cases))
-		}
-	}
-}
-
 func TestBothEndsOfARangeArePlayed(t *testing.T) {
 	wantParts(t, textOf(t, summaryOf(t, slowSouth, nil, "window=12h..60h").Answer()), " 12h to ", "2d12h ADOPTED")
 	w := sweepWith(t, sweep.Config{Text: slowSouth, Runs: 2, Direct: true, Vary: []string{"window=90s..200s", "south.replies_in=1h..9d"}})

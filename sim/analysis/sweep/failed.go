@@ -85,7 +85,7 @@ func (s *Summary) expected(result string) int {
 
 // expectationsSection says how often the expectations held, and in which runs they failed.
 func (s *Summary) expectationsSection() chart.Section {
-	blocks := []chart.Block{sharesChart("The scenario's expectations", s.Expectations, !s.hasRepeats)}
+	blocks := []chart.Block{sharesChart("The scenario's expectations", s.Expectations, s.hasIntervals())}
 	if len(s.FailedRuns) > 0 {
 		blocks = append(blocks, s.failedList()...)
 		for _, p := range s.replayAdvice(s.FailedRuns[0]) {
@@ -147,7 +147,7 @@ func (s *Summary) replayAdvice(f FailedRun) []chart.Para {
 		return []chart.Para{para(chart.Unsure, "These runs cannot be replayed, because an early version of parley played them, "+
 			"which drew its inputs differently.")}
 	}
-	if s.isEarlier && !s.playsTheFile(f) { // the same command would now draw other inputs
+	if s.hasOldDraws && !s.playsTheFile(f) {
 		if s.FailedExample == "" {
 			return []chart.Para{para(chart.Plain, "To save %s as a scenario file, add --examples DIR.", s.nameOf(f))}
 		}

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/parley-sim/parley/node/support/textfile"
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/report/sheet"
@@ -37,7 +38,7 @@ type fileHeader struct {
 
 // format is the version of the file format. Raise it whenever older versions of parley would
 // misread new files.
-const format = 4
+const format = 5
 
 // format returns the format of the sweep's results files.
 func (w *Sweep) format() int {
@@ -48,6 +49,8 @@ func (w *Sweep) format() int {
 		return 2
 	case w.Base.Origin == model.StoredBy21:
 		return 3
+	case w.Base.Origin == model.StoredBy22:
+		return 4
 	}
 	return format
 }
@@ -57,6 +60,8 @@ func (h *fileHeader) origin() model.Origin {
 	switch {
 	case h.Format == format:
 		return model.Stored
+	case h.Format == 4:
+		return model.StoredBy22
 	case h.Format == 3:
 		return model.StoredBy21
 	case h.KeepsWords:
@@ -107,8 +112,12 @@ func newEncoder(to io.Writer) *json.Encoder {
 // fields returns the fields of a run in a CSV file, and their names.
 func (w *Sweep) fields(r *Result) (names, fields []string) {
 	add := func(name, field string) { names, fields = append(names, name), append(fields, field) }
+	var durations []int // the indexes of their fields
 	add("run", strconv.Itoa(r.Run))
 	for _, in := range w.inputs {
+		if in.value != nil && in.value(0).Kind == terms.KindDuration {
+			durations = append(durations, len(fields))
+		}
 		if w.first || in.faults != nil {
 			add(in.keys[0], storedInput(r, in))
 		} else {
@@ -134,10 +143,18 @@ func (w *Sweep) fields(r *Result) (names, fields []string) {
 			blocked = append(blocked, why)
 		}
 		add(id+".outcome", string(p.Outcome))
+		durations = append(durations, len(fields))
 		add(id+".after", after)
 		add(id+".version", strconv.Itoa(p.Version))
 		add(id+".without_faults", string(p.WithoutFaults))
 		add(id+".blocked", strings.Join(blocked, "; "))
+	}
+	for _, i := range durations { // last, so that the other columns keep their places
+		seconds := ""
+		if d, err := terms.ParseDuration(fields[i]); err == nil {
+			seconds = strconv.FormatInt(int64(d.Nominal()), 10)
+		}
+		add(names[i]+"_seconds", seconds)
 	}
 	return names, fields
 }

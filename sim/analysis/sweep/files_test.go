@@ -179,7 +179,7 @@ func TestDamagedResults(t *testing.T) {
 	}{
 		"another header":             {func(l [][]byte) [][]byte { l[0] = []byte("{\"a\": 1}\n"); return l }, "not a sweep results file"},
 		"an empty file":              {func([][]byte) [][]byte { return nil }, "not a sweep results file"},
-		"format version 7":           {replace(0, `"parley_sweep":4`, `"parley_sweep":7`), "use a newer version"},
+		"format version 7":           {replace(0, `"parley_sweep":5`, `"parley_sweep":7`), "use a newer version"},
 		"0 runs in the header":       {replace(0, `"runs":30`, `"runs":0`), "a sweep must have 2 to"},
 		"another seed in the header": {replace(0, `"seed":1`, `"seed":2`), "run 1 is missing or damaged"},
 		"a changed outcome":          {replace(4, `"outcome":"`, `"outcome":"x`), "run 4 is missing or damaged"},
@@ -321,7 +321,7 @@ func TestResultsOf21KeepTheirRules(t *testing.T) {
 		header := fmt.Sprintf(`{"parley_sweep":%d,"scenario":"s","text":"%s","runs":2,"shard":"%d/2","keeps_words":true}`, format, text, n)
 		return file{fmt.Sprint(n, ".jsonl"), []byte(header + "\n")}
 	}
-	for format, want := range map[int]terms.Edition{3: 6, 4: 8} {
+	for format, want := range map[int]terms.Edition{3: 6, 4: 8, 5: 8} {
 		r, err := sweep.NewReader("1.jsonl", bytes.NewReader(shard(format, 1).text))
 		if err != nil {
 			t.Fatal(err)

@@ -47,6 +47,7 @@ type input struct {
 	lasts model.Span                 // for random faults: how long each lasts
 
 	assigned map[int]uint64 // by run: the values that are not left to chance; see Sweep.cover
+	stride   int            // how many runs in a row share a value; 0 unless the sweep is balanced: see Sweep.balance
 
 	untried string // a sentence about values, nodes or links that no run has, although the input seems to cover them; or ""
 
@@ -56,12 +57,15 @@ type input struct {
 
 func (in *input) isSeed() bool { return slices.Equal(in.replaces, []string{"seed"}) }
 
-// draw chooses a random value of the input for a run, and returns the number of this value. Runs
+// draw chooses the value of the input for a run, and returns the number of this value. Runs
 // are counted from 1. The value does not depend on other runs, so the runs can be played in any
 // order.
 func (in *input) draw(run int) uint64 {
 	if in.count == 0 {
 		return uint64(run)
+	}
+	if in.stride > 0 && !in.isChance() {
+		return uint64((run-1)/in.stride) % in.count
 	}
 	if x, found := in.assigned[run]; found {
 		return x
@@ -73,10 +77,13 @@ func (in *input) draw(run int) uint64 {
 }
 
 // randomOf returns the input's random number for a run.
-func (in *input) randomOf(run int) uint64 { return policy.Mix(in.random + uint64(run)*golden) }
+func (in *input) randomOf(run int) uint64 {
+	round := (run-1)/max(in.stride, 1) + 1
+	return policy.Mix(in.random + uint64(round)*golden)
+}
 
 // golden makes the random numbers of the runs differ: the method randomOf multiplies the number of the
-// run by golden. The value is 2^64 divided by the golden ratio, as in the generator SplitMix64.
+// round by golden. The value is 2^64 divided by the golden ratio, as in the generator SplitMix64.
 const golden = 0x9e3779b97f4a7c15
 
 // classify puts the values of the input into classes, such as "6h to 12h". If there are at most

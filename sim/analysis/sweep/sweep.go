@@ -57,11 +57,14 @@ type Sweep struct {
 	program    *sim.Program      // the scenario, ready to be played without Raft
 	first      bool              // the sweep comes from a results file of format 1
 
-	hasChance bool // two runs of the same case can differ
+	hasChance   bool // two runs of the same case can differ
+	hasOldDraws bool // it comes from a results file, and a new sweep with its flags would give the runs other inputs
+	rounds      int  // how many runs each case has; 0 unless there are several cases, and they are balanced
 }
 
 // New returns the sweep of a configuration. The error says what is wrong with the configuration.
-// New refuses a scenario that [sim.Play] refuses.
+// New refuses a scenario that [sim.Play] refuses. If the cases fit into the runs, it rounds
+// the number of runs down to a multiple of the number of cases.
 func New(c Config, s *model.Scenario) (*Sweep, error) {
 	if c.Runs < 2 || c.Runs > MaxRuns {
 		return nil, fmt.Errorf("a sweep must have 2 to %s runs, not %s", withCommas(MaxRuns), withCommas(c.Runs))
@@ -103,6 +106,7 @@ func New(c Config, s *model.Scenario) (*Sweep, error) {
 		}
 	}
 	w.hasChance = w.runsCanDiffer()
+	w.hasOldDraws = w.isEarlier()
 	if !w.isEarlier() {
 		w.cover()
 	}

@@ -28,7 +28,7 @@ func SweepCommand(e *console.Env) *cli.Command {
 		UsageText:   "parley sweep [options] FILE\nparley sweep merge [options] RESULTS...",
 		Description: sweepHelp,
 		Flags: console.WithText(
-			&cli.IntFlag{Name: "runs", Usage: "run the scenario `N` times", Value: 1000},
+			&cli.IntFlag{Name: "runs", Usage: "run the scenario at most `N` times", Value: 1000},
 			&cli.StringSliceFlag{Name: "vary", Usage: "vary the input described by `SPEC`; can be repeated", DefaultText: "seed"},
 			console.BoolFlag("direct", "apply the voting rules without Raft nodes, which is much faster"),
 			console.OnFlag(),
@@ -89,9 +89,9 @@ func runSweep(e *console.Env, c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	if shard.Count(w.Runs) == 0 {
+	if shard.Count(c.Int("runs")) == 0 { // a shard that only the rounding of the runs leaves empty is no mistake
 		return console.Usagef("sweep: --shard: with %d runs, shard %s would be empty; "+
-			"use fewer shards or increase --runs", w.Runs, shard)
+			"use fewer shards or increase --runs", c.Int("runs"), shard)
 	}
 	player := w.OnStateMachine
 	if w.Direct {

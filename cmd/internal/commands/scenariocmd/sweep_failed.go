@@ -37,9 +37,9 @@ func sweepStatus(e *console.Env, c *cli.Context, w *sweep.Sweep, s *sweep.Summar
 			Text: fmt.Sprintf("an expectation failed in %d of %s", s.Failed(), text.Count(s.Played, "run"))}
 	case has(sweep.Unfinished):
 		return &console.Failure{Status: sim.StatusUnknown, Text: "some runs could not finish; see the summary for the count"}
-	case c.Bool("strict") && s.Unjudged() == s.Played:
+	case c.Bool("strict") && s.Played > 0 && s.Unjudged() == s.Played:
 		return &console.Failure{Status: sim.StatusUnknown, Text: "no run could show whether the expectations hold"}
-	case len(s.Expectations) == 0:
+	case s.Played > 0 && len(s.Expectations) == 0:
 		e.WarnIgnored(c, "in a sweep that checks no expectations", "strict")
 	}
 	return nil

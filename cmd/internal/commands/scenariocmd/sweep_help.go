@@ -51,8 +51,10 @@ Without --vary, only the seed varies. It also varies if the file has random
 times, bargaining, lossy links or an expectation about Raft. Otherwise every
 run has the file's seed, and so the same elections, unless you add
 --vary seed.
-Every case is played if they fit into --runs, and otherwise both ends of each
-range.
+
+If the cases fit into --runs, each gets the same number of runs, with the same
+seeds and random faults. Otherwise the sweep plays both ends of each range,
+and draws the rest at random.
 
 Faults need nodes, so leave out --direct to vary them. A rate of 0.5/d means
 one fault every two days on average. Without "for", each fault is repaired
@@ -61,8 +63,8 @@ in crashes=2/min for 1s..5s, with a short horizon. Random crashes and cuts
 skip any node or link that already has a fault in the script.
 
 Varying rule or veto skips the file's expectations. If a capital loses its
-veto that way, its scripted veto counts as an objection. If you vary the
-procedure instead, such a veto is refused, and the summary says so.
+veto that way, or by a varied procedure, its scripted veto counts as an
+objection.
 
 If an expectation fails, the summary has a command that replays the first
 such run. A shard of one run, such as --shard 30/1000, prints that run's
