@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"encoding/xml"
 	"fmt"
 	"io"
@@ -21,6 +22,7 @@ import (
 // only one test case, with the error. If a run skipped faults, a test case that passed is marked as skipped.
 // A failure or an error has its causes, and the output of a
 // suite has the technical causes of the whole run. No two suites have the same name.
+// With [Run.Seeds], a test case has the worst status of all seeds, their count, and a command that replays one.
 func JUnit(w io.Writer, runs []Run) error {
 	all := junit.Testsuites{Name: "parley"}
 	for i, run := range TellApart(runs) {
@@ -71,8 +73,14 @@ func suiteOf(run *Run) junit.Testsuite {
 		suite.AddProperty("on", run.On)
 	}
 	var technical []cause
-	add := func(kind, name string, status sim.Status, detail string, causes ...cause) {
+	seeds := cmp.Or(run.Seeds, &Seeds{})
+	add := func(kind, name string, status sim.Status, all Tally, detail string, causes ...cause) {
 		result := resultWith(kind, detail, causes, besides(technical, causes))
+		if all.status() != sim.StatusHeld {
+			counted := seeds.counted(all) + seeds.replay(all)
+			result.Message, result.Data = counted, counted+terse.Only(all.Worst() == run.Seed, "\n"+result.Data)
+			status = Worse(status, all.status())
+		}
 		c := junit.Testcase{Name: text.OneLine(name), Classname: run.name() + "." + kind, Time: "0.000"}
 		switch status {
 		case sim.StatusFailed:
@@ -86,11 +94,14 @@ func suiteOf(run *Run) junit.Testsuite {
 		}
 		suite.AddTestcase(c)
 	}
+	if run.Seeds != nil {
+		suite.AddProperty("seeds", fmt.Sprint(seeds.Count))
+	}
 	if r == nil {
-		add("run", "is played to the end", sim.StatusUnknown, run.Err.Error())
+		add("run", "is played to the end", sim.StatusUnknown, seeds.Tally, run.Err.Error())
 		return suite
 	}
-	suite.Time = fmt.Sprintf("%.3f", r.WallTime.Seconds())
+	suite.Time = fmt.Sprintf("%.3f", cmp.Or(seeds.wallTime, r.WallTime).Seconds())
 	suite.AddProperty("record_hash", fmt.Sprintf("%x", r.RecordHash))
 	if !run.NoMachines {
 		suite.AddProperty("trace_hash", fmt.Sprintf("%016x", r.TraceHash))
@@ -113,10 +124,10 @@ func suiteOf(run *Run) junit.Testsuite {
 	for _, f := range run.findings() {
 		_, state := run.words().Unfolded().Finding(r, f.index)
 		found := terse.Only(r.NoQuorum && !f.Settled || r.ProgramFailed(), unknown+"; ") + "found: "
-		add("expect", f.Text, run.statusOf(&f), found+state, d.of(&f)...) // a build server knows a test by its name, so this keeps the ids
+		add("expect", f.Text, run.statusOf(&f), seeds.ofExpectation(f.index), found+state, d.of(&f)...) // a build server knows a test by its name, so this keeps the ids
 	}
-	if r.NoQuorum && len(r.Findings) == 0 || r.ProgramFailed() {
-		add("run", "has an outcome", sim.StatusUnknown, unknown, technical...)
+	if lacksOutcome(r) || seeds.outcome.Unknown > 0 {
+		add("run", "has an outcome", sim.StatusUnknown, seeds.outcome, unknown, technical...)
 	}
 	if run.NoMachines {
 		return suite
@@ -126,13 +137,16 @@ func suiteOf(run *Run) junit.Testsuite {
 		if !c.Held {
 			status = sim.StatusFailed
 		}
-		add("check", c.Name, status, c.Detail)
+		add("check", c.Name, status, seeds.checks[c.Name], c.Detail)
 	}
 	if p := run.Replays; p != nil {
-		add("replay", "every replay gives the same record", p.status(), p.String())
+		add("replay", "every replay gives the same record", p.status(), Tally{}, p.String())
 	}
 	return suite
 }
+
+// lacksOutcome reports whether the status of a run is unknown, although none of its expectations may show that.
+func lacksOutcome(r *sim.Report) bool { return r.NoQuorum && len(r.Findings) == 0 || r.ProgramFailed() }
 
 // causesInMessage is how many causes the one line of a failure has. Some build servers show no more than this line.
 const causesInMessage = 3

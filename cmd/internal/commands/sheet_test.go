@@ -90,7 +90,7 @@ func TestCommandsLeadToTheSheetAndToSweep(t *testing.T) {
 		{"check " + wrong, "partition:", 2, 1},
 		{"check --json " + wrong, "partition:", 2, 0},
 		{"terms talks.yaml", "parley run talks.yaml", 2, 1},
-		{"run march-truce --seeds 9", "parley sweep", 2, 1},
+		{"view march-truce --seeds 9", "parley sweep", 2, 1},
 		{"sweep march-truce --seeds 9", "--runs", 2, 1},
 	} {
 		if got := parley(t, x.status, x.line); strings.Count(got, x.text) != x.times {

@@ -66,8 +66,14 @@ func (w *Sweep) PlayAll(ctx context.Context, s Shard, workers int, play Player, 
 
 // PlayRest is PlayAll without the first runs of the shard, which are played already.
 func (w *Sweep) PlayRest(ctx context.Context, s Shard, played, workers int, play Player, emit func(*Result) error) error {
+	playNext := func(ctx context.Context, i int) (*Result, error) { return play(ctx, s.First()+(played+i)*s.parts()) }
+	return InOrder(ctx, s.Count(w.Runs)-played, workers, playNext, emit)
+}
+
+// InOrder is [Sweep.PlayAll] for any n runs, which are counted from 0. Its memory does not depend on n.
+func InOrder[T any](ctx context.Context, n, workers int, play func(context.Context, int) (T, error), emit func(T) error) error {
 	type outcome struct {
-		result *Result
+		result T
 		err    error
 	}
 	ctx, cancel := context.WithCancelCause(ctx)
@@ -82,10 +88,10 @@ func (w *Sweep) PlayRest(ctx context.Context, s Shard, played, workers int, play
 	all.Go(func() {
 		defer close(started)
 		defer close(jobs)
-		for i := played; i < s.Count(w.Runs) && ctx.Err() == nil; i++ {
+		for i := 0; i < n && ctx.Err() == nil; i++ {
 			ended := make(chan outcome, 1)
 			started <- ended
-			jobs <- job{s.First() + i*s.parts(), ended}
+			jobs <- job{i, ended}
 		}
 	})
 	for range workers { // a new goroutine for each run would have to grow its stack each time

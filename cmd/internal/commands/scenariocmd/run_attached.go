@@ -54,7 +54,7 @@ func runAttached(e *console.Env, c *cli.Context) error {
 // checkAttachedFlags returns all that is wrong with a command line that has --data.
 func checkAttachedFlags(c *cli.Context) error {
 	var reasons []string
-	for _, flag := range []string{"direct", "on", "replays", "trace", "html", "keep", "for"} {
+	for _, flag := range []string{"direct", "on", "seeds", "replays", "trace", "html", "keep", "for"} {
 		isImplied := flag == "on" && (c.IsSet("direct") || c.String("on") == string(sim.Cluster))
 		if c.IsSet(flag) && !isImplied {
 			reasons = append(reasons, "--data cannot be used with --"+flag+". Remove one of the two.")

@@ -92,7 +92,7 @@ func otherPlaces(same []report.Warning) string {
 
 // printObjectionNote says that the flags have turned a veto into an objection, if the output has no heading that says so.
 func printObjectionNote(e *console.Env, c *cli.Context, s *inputs.Source) {
-	lacksHeading := c.Bool("quiet") || c.Bool("json") || c.IsSet("for")
+	lacksHeading := c.Bool("quiet") || c.Bool("json") || c.IsSet("for") || c.IsSet("seeds")
 	if lacksHeading && s.Vote != nil && s.Vote.Objectors != nil {
 		e.PrintErr("parley: note: %s: %s", s.File, s.Vote.ObjectionNote())
 	}

@@ -138,10 +138,7 @@ func onRaft(e *console.Env, w *sweep.Sweep) sweep.Player {
 	return func(ctx context.Context, run int) (*sweep.Result, error) {
 		s := w.Variant(run)
 		job := worker.Job{Scenario: s, Brief: !s.HasFaults()} // the run without faults takes its random delays from the timeline
-		r := e.Pool.Play(ctx, &job)
-		if r.Err != nil && ctx.Err() == nil {
-			r = e.Pool.Play(ctx, &job)
-		}
+		r := playWithRetry(ctx, e, &job)
 		switch {
 		case ctx.Err() != nil:
 			return nil, ctx.Err()
@@ -151,6 +148,14 @@ func onRaft(e *console.Env, w *sweep.Sweep) sweep.Player {
 		}
 		return w.ResultOf(run, r.Report), nil
 	}
+}
+
+// playWithRetry plays a job again if it fails, since one of many workers can die by chance.
+func playWithRetry(ctx context.Context, e *console.Env, job *worker.Job) worker.Result {
+	if r := e.Pool.Play(ctx, job); r.Err == nil {
+		return r
+	}
+	return e.Pool.Play(ctx, job)
 }
 
 // mergeSweep prints one summary of several files that parley sweep --out has written. Each file has

@@ -68,7 +68,7 @@ func printSmallCase(c *cli.Context, e *console.Env, small *why.SmallCase) error 
 
 // printShrinkHint points from a failed run to why, if the report has not named the faults.
 func printShrinkHint(c *cli.Context, e *console.Env, s *inputs.Source, run *report.Run) {
-	hidesFaults := c.IsSet("for") || run.NoMachines
+	hidesFaults := c.IsSet("for") || run.NoMachines || run.Seeds != nil
 	canExplain := run.Report != nil && run.On == string(sim.Virtual) && len(run.Report.Programs) == 0 && len(s.Scenario.Plans) > 0
 	if hidesFaults || !canExplain || !why.HasUnnamedFaults(run.Report) {
 		return

@@ -128,7 +128,8 @@ var errands = map[string]func(d desk){
 		d.follow("why", "run", "--seed=7", d.width(), "--", d.write(d.name(".yaml"), failingTalks))
 	},
 	"warnings": func(d desk) { d.follow("check", "run", "--direct", "--", d.write(d.name(".yaml"), doubtfulTalks)) },
-	"flags":    func(d desk) { d.follow("sweep", "run", "./"+d.write(d.name(".yaml"), failingTalks), "--seeds=2") },
+	"flags":    func(d desk) { d.follow("sweep", "run", "./"+d.write(d.name(".yaml"), failingTalks), "--runs=2") },
+	"seeds":    func(d desk) { d.follow("run", "run", "./"+d.write(d.name(".yaml"), failingTalks), "--seeds=2") },
 	"stress": func(d desk) {
 		const step = `--with={at: day 3, say: "it's $(touch marker)", by: isle}`
 		d.follow("run", "stress", step, d.width(), "--", d.write(d.name(".yaml"), failingTalks))
