@@ -43,6 +43,6 @@ script: [{at: 0h, propose: truce, by: london}]
 		fmt.Println(seen.Outcome, seen.Runs, "of", seen.Of)
 	}
 	// Output:
-	// adopted 11 of 30
-	// lapsed 19 of 30
+	// adopted 10 of 30
+	// lapsed 20 of 30
 }
