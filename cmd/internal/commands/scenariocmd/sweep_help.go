@@ -52,9 +52,9 @@ times, bargaining, lossy links or an expectation about Raft. Otherwise every
 run has the file's seed, and so the same elections, unless you add
 --vary seed.
 
-If the cases fit into --runs, each gets the same number of runs, with the same
-seeds and random faults. Otherwise the sweep plays both ends of each range,
-and draws the rest at random.
+If the cases fit into --runs, each gets the same number of runs, with the
+same seeds and random faults. Otherwise the sweep plays both ends of each
+range, and draws the rest at random.
 
 Faults need nodes, so leave out --direct to vary them. A rate of 0.5/d means
 one fault every two days on average. Without "for", each fault is repaired
