@@ -124,7 +124,8 @@ func suiteOf(run *Run) junit.Testsuite {
 	for _, f := range run.findings() {
 		_, state := run.words().Unfolded().Finding(r, f.index)
 		found := terse.Only(r.NoQuorum && !f.Settled || r.ProgramFailed(), unknown+"; ") + "found: "
-		add("expect", f.Text, run.statusOf(&f), seeds.ofExpectation(f.index), found+state, d.of(&f)...) // a build server knows a test by its name, so this keeps the ids
+		// A build server knows a test by its name, so this keeps the ids.
+		add("expect", f.Text, run.statusOf(&f), seeds.ofExpectation(f.index), found+state, d.of(&f)...)
 	}
 	if lacksOutcome(r) || seeds.outcome.Unknown > 0 {
 		add("run", "has an outcome", sim.StatusUnknown, seeds.outcome, unknown, technical...)
