@@ -28,7 +28,7 @@ func SweepCommand(e *console.Env) *cli.Command {
 		UsageText:   "parley sweep [options] FILE\nparley sweep merge [options] RESULTS...",
 		Description: sweepHelp,
 		Flags: console.WithText(
-			&cli.IntFlag{Name: "runs", Usage: "run the scenario `N` times", Value: 1000},
+			&cli.IntFlag{Name: "runs", Usage: "run the scenario at most `N` times", Value: 1000},
 			&cli.StringSliceFlag{Name: "vary", Usage: "vary the input described by `SPEC`; can be repeated", DefaultText: "seed"},
 			console.BoolFlag("direct", "apply the voting rules without Raft nodes, which is much faster"),
 			console.OnFlag(),
@@ -89,9 +89,9 @@ func runSweep(e *console.Env, c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	if shard.Count(w.Runs) == 0 {
+	if shard.Count(c.Int("runs")) == 0 { // a shard that only the rounding of the runs leaves empty is no mistake
 		return console.Usagef("sweep: --shard: with %d runs, shard %s would be empty; "+
-			"use fewer shards or increase --runs", w.Runs, shard)
+			"use fewer shards or increase --runs", c.Int("runs"), shard)
 	}
 	player := w.OnStateMachine
 	if w.Direct {
@@ -138,10 +138,7 @@ func onRaft(e *console.Env, w *sweep.Sweep) sweep.Player {
 	return func(ctx context.Context, run int) (*sweep.Result, error) {
 		s := w.Variant(run)
 		job := worker.Job{Scenario: s, Brief: !s.HasFaults()} // the run without faults takes its random delays from the timeline
-		r := e.Pool.Play(ctx, &job)
-		if r.Err != nil && ctx.Err() == nil {
-			r = e.Pool.Play(ctx, &job)
-		}
+		r := playWithRetry(ctx, e, &job)
 		switch {
 		case ctx.Err() != nil:
 			return nil, ctx.Err()
@@ -151,6 +148,14 @@ func onRaft(e *console.Env, w *sweep.Sweep) sweep.Player {
 		}
 		return w.ResultOf(run, r.Report), nil
 	}
+}
+
+// playWithRetry plays a job again if it fails, since one of many workers can die by chance.
+func playWithRetry(ctx context.Context, e *console.Env, job *worker.Job) worker.Result {
+	if r := e.Pool.Play(ctx, job); r.Err == nil {
+		return r
+	}
+	return e.Pool.Play(ctx, job)
 }
 
 // mergeSweep prints one summary of several files that parley sweep --out has written. Each file has
