@@ -118,7 +118,7 @@ func (s *slowTurns) NewRaft(c *raft.Config, fsm raft.FSM, log raft.LogStore, sta
 }
 
 func (*slowTurns) Ask(f func() error) error {
-	time.Sleep(time.Nanosecond)
+	time.Sleep(time.Nanosecond) // a turn that takes time
 	return f()
 }
 

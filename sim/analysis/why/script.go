@@ -97,7 +97,8 @@ func (f *changeFinder) addOtherTimes(step int, s *model.Step) {
 			}
 			text := fmt.Sprintf("had %s%s %s %s%s", participles[s.Move.Verb], f.subjectOf(s.Move), d.Words(), way, f.dayText(f.scenario.Start.Add(at)))
 			exact := model.MillisOf(at) + s.At.MinFraction
-			e := setKey(f.scenario.WriteExactTime(exact), "script", strconv.Itoa(step), "at").as(func(v *variant) { v.Script[step].At = new(model.SpanOf(exact, exact)) })
+			e := setKey(f.scenario.WriteExactTime(exact), "script", strconv.Itoa(step), "at").
+				as(func(v *variant) { v.Script[step].At = new(model.SpanOf(exact, exact)) })
 			c := f.addChangeBy(KindTime, []string{s.By[0]}, text, e)
 			c.target, c.extent, c.newTime, c.onlySingle = fmt.Sprintf("at/%d/", step), size, f.scenario.Start.Add(at), true
 		}

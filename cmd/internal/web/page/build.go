@@ -29,7 +29,8 @@ func filmOf(run *Run) filmRun {
 	}
 	s := run.Scenario
 	f := filmRun{ID: s.ID, Title: cmp.Or(wording.Clean(s.Title), s.ID), About: append(report.Preface(run.forReport()), report.OwnLimits(run.forReport())...), Seed: run.Seed, On: wording.Clean(run.On),
-		Failed: wording.Clean(run.Failed), StartsAt: float64(s.Start), Dating: int(s.Dating), Zone: int(s.Charter.Zone), Political: run.NoMachines, Capitals: capitalsOf(&s.Charter), AtStart: recap.NewConference(s).Moment("", false)}
+		Failed: wording.Clean(run.Failed), StartsAt: float64(s.Start), Dating: int(s.Dating), Zone: int(s.Charter.Zone),
+		Political: run.NoMachines, Capitals: capitalsOf(&s.Charter), AtStart: recap.NewConference(s).Moment("", false)}
 	f.Seconds = s.UsesSeconds
 	if s.Dating != model.DayNumbers && s.Charter.Zone == 0 { // the script names any other zone beside the time
 		f.About = append(f.About, "All times are in UTC.")
@@ -166,7 +167,8 @@ func (f *filmRun) waitingSteps() (all []*filmStep) {
 
 // stepOf converts a step of the report into a step of the page.
 func stepOf(item *sim.Item, step *report.Caption, capitals []filmCapital) filmStep {
-	s := filmStep{ID: step.Item + 1, Item: step.Item + 1, T: millis(max(item.RaftAt, 0)), At: seconds(step.At, step.Fraction), Kind: string(item.Kind), Machine: step.Machine,
+	s := filmStep{ID: step.Item + 1, Item: step.Item + 1, T: millis(max(item.RaftAt, 0)), At: seconds(step.At, step.Fraction),
+		Kind: string(item.Kind), Machine: step.Machine,
 		Text: step.Text, Lines: step.Lines, Yes: step.Yes, Row: step.Row, item: item, labels: step.Labels}
 	if step.Plain != step.Text {
 		s.Plain = step.Plain

@@ -70,7 +70,7 @@ type happenings struct {
 	EndsAt   float64      `json:"end"`                 // scenario time at which these happenings end, in seconds since 1970
 	RaftEnd  float64      `json:"raft_end"`            // Raft time at which these happenings end, in ms since the run began
 	Clock    [][2]float64 `json:"clock,omitempty"`     // Raft time in ms, and the scenario time from then on, in seconds since 1970
-	Gaps     [][2]float64 `json:"gaps,omitempty"`      // Raft time at which the nodes run on after a time of Clock, and the Raft time from which that time counts: see sim.EventGap
+	Gaps     [][2]float64 `json:"gaps,omitempty"`      // pairs of Raft times: see sim.EventGap
 	Roles    [][4]float64 `json:"roles,omitempty"`     // new roles and Raft terms of machines: Raft time in ms, index of the capital, role (see roleCode), Raft term
 	Lines    []filmLine   `json:"lines,omitempty"`     // changes of the faults that the lines between machines have
 	Reach    []filmReach  `json:"reach,omitempty"`     // changes of who could lead, and of who can record moves

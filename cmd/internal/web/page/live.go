@@ -374,7 +374,8 @@ func (l *Live) page(w http.ResponseWriter, r *http.Request) {
 	controls := panelStart(r.Context())
 	l.mu.Lock()
 	run := filmRun{ID: l.charter.Conference, Title: l.charter.Conference, On: "cluster", Dating: int(l.words().Dating()), Zone: int(l.charter.Zone), About: []string{},
-		StartsAt: float64(l.charter.Start), Capitals: l.capitals, AtStart: recap.NewConference(&model.Scenario{Charter: *l.charter}).Moment("", false), happenings: happenings{EndsAt: float64(l.charter.Start)}}
+		StartsAt: float64(l.charter.Start), Capitals: l.capitals, AtStart: recap.NewConference(&model.Scenario{Charter: *l.charter}).Moment("", false),
+		happenings: happenings{EndsAt: float64(l.charter.Start)}}
 	run.Seconds = l.typed.Seconds
 	run.Needs, run.LaterNeeds = l.needs()
 	if controls != nil {
