@@ -21,7 +21,7 @@ func (t *Talks) texts(f *family) (all []doc.Block) {
 	}
 	for _, p := range t.settled(f) {
 		if table := t.whole(f, p); len(table.Groups) > 0 {
-			headline := "The text" + terse.Only(!t.isSigned(p), " that would be adopted")
+			headline := "The text" + terse.Only(!t.isSigned(p), " that could be adopted")
 			all = append(all, t.headlineOn(p.title, headline)...)
 			all = append(all, table)
 		}

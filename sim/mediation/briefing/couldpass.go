@@ -107,29 +107,41 @@ func (q *question) differ(n int) {
 	q.say("A plan says what a party asks for, not what it would refuse.")
 }
 
-// wouldPass answers for the only paper, if it would be adopted.
+// wouldPass answers for the only paper, if the run adopts it. While there is a party to ask, it only could pass.
 func (q *question) wouldPass(p *paper) {
-	q.headline(wouldBeAdopted, text.Good, text.UpperFirst(q.named(p))+" would be adopted.")
+	d, name := q.search().Adopted(q.draft(p)), text.UpperFirst(q.named(p))
+	isKnown := d.Grounds().Ask == nil
+	if isKnown {
+		q.headline(wouldBeAdopted, text.Good, name+" would be adopted.")
+	} else {
+		q.notRuledOut(d)
+	}
 	q.say(terse.Only(p.from != nil, "It is not a forecast."))
 	if failed := wording.FailedRequirement(p.view, q.book.State.Plans()); failed != nil {
-		q.Headline = text.UpperFirst(q.named(p)) + " would be adopted, but could not enter into force."
+		q.Headline = name + terse.Only(isKnown, " would be adopted, but") + " could not enter into force."
 		q.say("It requires " + q.w.Plan(failed.ID) + ".")
 	}
-	q.restsOnParties(q.search().Adopted(q.draft(p)), nil)
+	q.restsOnParties(d, nil)
+}
+
+// notRuledOut heads the answer for the only paper, if no limit blocks it.
+func (q *question) notRuledOut(d *feasible.Deal) {
+	if name := q.named(q.drafts[0]); d.Refusing == nil {
+		q.headline(passes, text.Unsure, "No known limit rules out "+name+".")
+	} else {
+		q.headline(outvotes, text.Unsure, text.UpperFirst(name)+" could pass, but not unanimously.")
+	}
 }
 
 // passes answers for the only paper, if it could pass as it is.
 func (q *question) passes(d *feasible.Deal) {
 	name, supposed, unwilling := q.named(q.drafts[0]), q.supposed, countedOn(d, q.unwilling)
-	switch {
-	case len(unwilling) > 0:
+	if len(unwilling) > 0 {
 		q.headline(needsConsent, text.Unsure, text.UpperFirst(name)+" would not pass.")
 		q.say("With the consent of " + q.parties(unwilling) + ", it could.")
 		supposed = terse.Filter(supposed, func(id string) bool { return !slices.Contains(unwilling, id) })
-	case d.Refusing == nil:
-		q.headline(passes, text.Unsure, "No known limit rules out "+name+".")
-	default:
-		q.headline(outvotes, text.Unsure, text.UpperFirst(name)+" could pass, but not unanimously.")
+	} else {
+		q.notRuledOut(d)
 	}
 	q.restsOnParties(d, supposed)
 }

@@ -48,6 +48,9 @@ func TestFactsAreThoseOfTheRun(t *testing.T) {
 		if strings.Contains(page, "They have a deal") && !slices.ContainsFunc(talks.alone.State.Plans(), func(v terms.PlanView) bool { return v.Agreement != nil }) {
 			t.Errorf("a simulated adoption is called a deal:\n%s", page)
 		}
+		if head, _, _ := strings.Cut(page, "\n## "); adoptedButAsks.MatchString(head) {
+			t.Errorf("it is headed as adopted, and asks who accepts:\n%s", head)
+		}
 		if found := garbled.FindString(page); found != "" {
 			t.Errorf("%q in\n%s", found, page)
 		}
@@ -58,6 +61,8 @@ func TestFactsAreThoseOfTheRun(t *testing.T) {
 		}
 	}
 }
+
+var adoptedButAsks = regexp.MustCompile(`(?m)^(# .*would be adopted.*\n\n|\*\*[^*]*would be adopted).*not known to suit`)
 
 var garbled = regexp.MustCompile(`\b1 (ships|articles|points|days)|[a-z]\.(duration|[a-z]+ )|[Oo]ne of one|is lapsed|\b(by|of|and|with|from|for) The (gov|reb|U)|suits all|\bfair\b|balanced|  [a-z]| [.,;]( |\n)|\(\)|“”|%!`)
 

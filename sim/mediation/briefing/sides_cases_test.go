@@ -25,7 +25,7 @@ func TestNoSideIsTaken(t *testing.T) {
 		"of equally near texts, the least refused": {talksOf("north: {policy: {red_lines: [{watch: [un, none]}]}}, south: {policy: {red_lines: [{watch: un}]}}, isle: {policy: consent}", "{yes: 2}", oneDraft),
 			"| 2 Watch | un | **joint**", "!Several deals", "!outside the limits"},
 		"the matrix of a text that would pass": {talksOf("north: {policy: {red_lines: [{watch: none}]}}, south: {policy: consent}", "unanimous", oneDraft),
-			"# “a” would be adopted.", "|  | none |  | ✕ refuses | suits |"},
+			"# No known limit rules out “a”.", "!would be adopted", "Ask North", "|  | none |  | ✕ refuses | suits |"},
 		"points on a range": {talksOf(`north: {policy: {}, scores: {guns: {"<= 20": 3}}, walk_away: 1}, south: {policy: consent}`, "unanimous", oneDraft), "| 3 points |", "| 25 or more |  | 0 points |"},
 		"an objection that an assumed limit explains": {talksOf(`north: {policy: consent}, south: {policy: {red_lines: [{guns: "< 30"}]}}`, "unanimous", oneDraft+"  - {at: 0h, object: a, citing: guns, by: south}\n"),
 			"A deal is one change away.", "**30 or more**"},

@@ -115,7 +115,9 @@ func (b *binder) pairArticles() {
 		switch {
 		case words == same, values && (number || place), words == perhaps && number && place:
 			return same
-		case words == perhaps, values, number, place:
+		case words == perhaps:
+			return likely
+		case values, number, place:
 			return perhaps
 		}
 		return unlike
@@ -126,41 +128,20 @@ func (b *binder) pairArticles() {
 	}
 }
 
-// column writes what a party has in the articles that both sheets have.
-func (b *binder) column(p *Party, isOld bool) string {
-	var all []string
-	for _, now := range b.Articles {
-		if a := b.was[now]; a != nil {
-			if !isOld {
-				a = now
-			}
-			cells := slices.Clone(p.Cells[a])
-			setEdges(cells, nil) // "> 10" and ">= 11" are the same limit
-			for _, list := range Lists {
-				for _, item := range a.Items(list, cells) {
-					all = append(all, fmt.Sprint(list, item))
-				}
-			}
-			all = append(all, a.Scores(p.Cells[a]))
-		}
-	}
-	return strings.Join(all, "")
-}
-
+// pairParties asks about each unknown party if a known one is missing: a wrong guess would give it another's limits.
+// A capital without a vote has no column in an export, so it counts as missing only beside a similar name.
 func (b *binder) pairParties() {
 	name := func(p *Party) string { return p.Name }
 	now, old := terse.Each(b.Parties, name), terse.Each(b.old.Parties, name)
-	cells, oldCells := terse.Each(b.Parties, func(p *Party) string { return b.column(p, false) }), terse.Each(b.old.Parties, func(p *Party) string { return b.column(p, true) })
-	words, oldWords, all := terse.Each(now, wordsOf), terse.Each(old, wordsOf), len(now) >= b.voters()
+	words, oldWords := terse.Each(now, wordsOf), terse.Each(old, wordsOf)
 	for i, j := range b.pair("party", now, old, func(i, j int) likeness {
-		switch l, replaces := compareWords(words[i], oldWords[j]), all && !b.old.Parties[j].noVote; {
-		case replaces && cells[i] != "" && cells[i] == oldCells[j]:
-			return same
-		case replaces:
-			return max(l, perhaps)
-		default:
-			return l
+		switch {
+		case compareWords(words[i], oldWords[j]) != unlike:
+			return likely
+		case b.old.Parties[j].noVote:
+			return unlike
 		}
+		return perhaps
 	}) {
 		if j >= 0 {
 			b.Parties[i].ID = b.old.Parties[j].ID
@@ -215,8 +196,8 @@ func hasMadeTitle(d *Draft) bool {
 // Renamed reports whether two titles differ by more than their spelling.
 func Renamed(old, now string) bool { return key(old) != key(now) }
 
-// MissingVoters returns the names of the scenario's parties with a vote that a bound sheet lacks.
-func (s *Sheet) MissingVoters(old *Sheet) (names []string) {
+// missingVoters returns the names of the scenario's parties with a vote that a bound sheet lacks.
+func (s *Sheet) missingVoters(old *Sheet) (names []string) {
 	for _, p := range old.Parties {
 		if s.Party(p.ID) == nil && !p.noVote {
 			names = append(names, p.Name)
@@ -252,7 +233,7 @@ func (b *binder) noteKept() {
 	}
 	add("the term", "the terms", articles)
 	add("the draft", "the drafts", drafts)
-	add("the party", "the parties", b.MissingVoters(b.old))
+	add("the party", "the parties", b.missingVoters(b.old))
 	for _, a := range b.Articles {
 		if a.Kind != terms.KindFlag {
 			labels := terse.Each(b.kept[a], func(row Row) string { return grid.Quoted(row.Label) })

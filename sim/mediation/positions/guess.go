@@ -6,14 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/advice"
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim/mediation/grid"
 	"github.com/parley-sim/parley/sim/mediation/remarks"
 )
 
-// The files guess*.go find the shape of a sheet, and nothing else guesses it. What the user has chosen comes
-// first, and then what a heading says. Cells and names decide only what is still open.
+// The files guess*.go find the shape of a sheet. What the user has chosen comes first, and then what a heading
+// says. Cells never decide the layout, only the roles that are still open, such as draft or party.
 
 type guesser struct {
 	table
@@ -21,16 +20,11 @@ type guesser struct {
 	layout    Layout
 	wanted    map[*Column]Role // what the user has chosen
 	unmatched []string         // the choices that fit no column so far
-	rival     *Column          // names before the column "title", whose heading can then also be the title of one issue
-	doubt     string
 
 	areParties bool // the names of the columns have stood under a heading such as Party
 }
 
 // guess returns the shape of a table. After a mistake, the shape has what was found until then.
-//
-// Without the usual headings, it looks for names of parties: countries, acronyms, and words such as "government".
-// The guess is reported, and it is a mistake if two layouts fit.
 //
 // Columns without positions, such as Source, Priority and Notes, are skipped, and so are rows such as a total.
 // Among positions in words, a column or row of remarks, such as "Our assessment", is skipped too. Remarks might
@@ -61,7 +55,7 @@ func guessWith(t table, o Options) (shape, Mistakes) {
 		c.isChosen = true
 	}
 	plain := func(c *Column) Column { return *c }
-	return shape{x.layout, x.header, x.body, terse.Each(x.columns, plain), terse.Each(names, plain), x.notes, x.doubt}, x.mistakes
+	return shape{x.layout, x.header, x.body, terse.Each(x.columns, plain), terse.Each(names, plain), x.notes}, x.mistakes
 }
 
 // rolesOfNames gives roles to the names in a column of parties, since a row can also be a draft or have notes.
@@ -122,37 +116,6 @@ func (x *guesser) chosenAs(role Role) *Column {
 	return first(x.columns, func(c *Column) bool { return x.wanted[c] == role })
 }
 
-// way is one way to read a sheet.
-type way struct {
-	means  string // "each row is a party"
-	layout Layout
-	column *Column // or nil
-	role   Role
-}
-
-// how says how the user chooses a way: on the command line, or in the page.
-func (x *guesser) how(w way) string {
-	if x.Command == "" && w.column != nil {
-		return fmt.Sprintf("choose the layout with %s, and give column %s the role %s.", w.layout.Words(), w.column.Name, w.role)
-	}
-	if x.Command == "" {
-		return fmt.Sprintf("choose the layout with %s.", w.layout.Words())
-	}
-	command := fmt.Sprintf("%s --layout %s", x.Command, w.layout)
-	if w.column != nil {
-		command += fmt.Sprintf(" --column %s=%s", w.column.Name, w.role)
-	}
-	return "type: " + advice.Bare(command)
-}
-
-// ask makes the only mistake of a sheet that can be read in two ways: no cell has a meaning before she has chosen.
-func (x *guesser) ask(c *Column, question string, a, b way) {
-	x.mistake(x.header, c.at, "%s", question)
-	for _, w := range []way{a, b} {
-		x.mistakes = append(x.mistakes, fmt.Sprintf("If %s, %s", w.means, x.how(w)))
-	}
-}
-
 // candidates returns the columns that can hold positions, or what they are about.
 func (x *guesser) candidates() []*Column {
 	return slices.DeleteFunc(slices.Clone(x.columns), func(c *Column) bool {
@@ -170,22 +133,6 @@ func (x *guesser) between(left, right int) []*Column {
 	return slices.DeleteFunc(x.candidates(), func(c *Column) bool { return c.at <= left || c.at >= right })
 }
 
-func (x *guesser) after(c *Column) []*Column { return x.between(c.at, len(x.columns)) }
-
-func headingsOf(columns []*Column) []string {
-	return terse.Each(columns, func(c *Column) string { return c.Heading })
-}
-
-// texts returns the cells below the heading of a column that are not empty.
-func (x *guesser) texts(c *Column) (all []string) {
-	for i := x.body; i < len(x.words); i++ {
-		if x.word(i, c.at) != "" {
-			all = append(all, x.cell(i, c.at))
-		}
-	}
-	return all
-}
-
 // isMostly reports whether more than half of the filled cells of a column are of some kind.
 func (x *guesser) isMostly(c *Column, is func(word string) bool) bool {
 	const sample = 500
@@ -198,22 +145,6 @@ func (x *guesser) isMostly(c *Column, is func(word string) bool) bool {
 		}
 	}
 	return lead > 0
-}
-
-// repeats reports whether many rows have no name of their own in a column: the same as another row, or none.
-func (x *guesser) repeats(c *Column) bool {
-	if c == nil {
-		return false
-	}
-	names, others := map[string]bool{}, 0
-	for _, row := range x.words[x.body:] {
-		if name := row[c.at]; name != "" && !names[name] {
-			names[name] = true
-		} else if slices.ContainsFunc(row[c.at+1:], isFilled) {
-			others++
-		}
-	}
-	return others > 0 && 2*others >= len(names)
 }
 
 func isFilled(word string) bool { return word != "" }

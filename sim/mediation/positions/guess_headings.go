@@ -3,7 +3,6 @@ package positions
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim/mediation/grid"
@@ -123,27 +122,12 @@ func (x *guesser) isRowBelow(header, i int) bool {
 		}
 	}
 	isPlain := func(word string) bool {
-		return isArticleHead(word) && !isQualified(word) || partiesHead().MatchString(word)
+		return issueHead().MatchString(word) || isOneOf(word, "topic", "party", "country")
 	}
-	namesParties := func(row int) bool { return x.look(x.g.Texts(row)[1:]) == likeParties }
-	switch {
-	case hasAspects(below), isIssueHead(below[0]), slices.ContainsFunc(below[:2], x.headsIssues):
-		return false
-	case namesParties(header) != namesParties(i):
-		return namesParties(header)
-	case above[0] == "" && !partiesHead().MatchString(below[0]), slices.ContainsFunc(below[1:], isVote):
-		return true
-	}
-	return !slices.ContainsFunc(below[:2], isPlain)
+	return !hasAspects(below) && !slices.ContainsFunc(below[:2], isPlain)
 }
 
-// headsIssues reports whether a key is a heading such as "Key issue", and no title such as "Refugee issue".
-func (x *guesser) headsIssues(word string) bool {
-	_, rest, _ := strings.Cut(word, " ")
-	return isIssueHead(rest) && x.look([]string{word}) == likeNeither
-}
-
-// headingRowOfTwo is for a table of two columns. Whatever its corner says, the headings are no position.
+// headingRowOfTwo is for a table of two columns.
 func (x *guesser) headingRowOfTwo() int {
 	hasTwo := func(words []string) bool { return filledIn(words) == 2 }
 	isHeaded := func(words []string) bool {
@@ -152,14 +136,8 @@ func (x *guesser) headingRowOfTwo() int {
 	if i := slices.IndexFunc(x.words, isHeaded); i >= 0 {
 		return i
 	}
-	i := slices.IndexFunc(x.words, hasTwo)
-	if i < 0 || slices.ContainsFunc(x.words[i], isVote) {
-		return -1
-	}
-	if corner := x.words[i][slices.IndexFunc(x.words[i], isFilled)]; x.look([]string{corner}) != likeNeither {
-		return -1
-	}
-	return i
+	hasEmptyCorner := func(words []string) bool { return len(words) == 2 && words[0] == "" && words[1] != "" }
+	return slices.IndexFunc(x.words, func(words []string) bool { return hasTwo(words) || hasEmptyCorner(words) })
 }
 
 // nameColumns makes the columns. Of two rows of headings the lower counts, unless one has only aspects.
@@ -214,7 +192,7 @@ func (x *guesser) hasSecondHeader() bool {
 	}
 	above, below := x.words[x.header], x.words[x.body]
 	title := headed(above, articleHeads)
-	if title < 0 || isQualified(above[title]) && below[0] != "" && below[0] != above[0] {
+	if title < 0 || partiesHead().MatchString(above[0]) && below[0] != "" && below[0] != above[0] {
 		title = max(0, slices.IndexFunc(above, partiesHead().MatchString))
 	}
 	value, aspects := headed(above, valueHeads), hasAspects(below)
@@ -232,6 +210,5 @@ func (x *guesser) hasSecondHeader() bool {
 			hasGroups = hasGroups || above[j] == "" || repeatsIn(above, above[j])
 		}
 	}
-	canBeTitle := rank(above) < named && x.look(x.g.Texts(x.header)[1:]) != likeParties
-	return aspects || filledIn(terse.Each(names, key)) > 1 && (hasGroups || canBeTitle || x.look(names) == likeParties)
+	return aspects || filledIn(terse.Each(names, key)) > 1 && hasGroups
 }

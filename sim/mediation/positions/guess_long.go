@@ -22,9 +22,12 @@ func (x *guesser) namedLongColumns() longColumns {
 		value:    cmp.Or(x.chosenAs(RoleValue), x.headedAs(valueHeads...)),
 		position: cmp.Or(x.chosenAs(RolePosition), x.headedAs(positionHead)),
 	}
-	isOneIssue := x.rival != nil && l.position == nil && x.Layout == ""
-	if x.title >= 0 && x.columns[x.title] != l.party && !isOneIssue {
+	if x.title >= 0 {
 		l.issue = x.columns[x.title]
+	} else if l.position != nil || x.Layout == Long {
+		l.issue = x.headedAs(articleHeads...)
+	} else {
+		l.issue = x.headedAs(plainArticleHead)
 	}
 	for _, c := range x.columns { // a data set can have only numbers for them: party_id, statement_id
 		what := idSuffix().ReplaceAllString(key(c.Heading), "")
@@ -51,81 +54,36 @@ func (x *guesser) unnamed(l longColumns) []*Column {
 		head := key(c.Heading)
 		isAside := remarks.NotesWord().MatchString(head) || doubtHead().MatchString(head) && !pointsHead().MatchString(head)
 		isNamed := x.wanted[c] != "" || x.hasLimits(c) || slices.Contains([]*Column{l.party, l.issue, l.value, l.position}, c)
-		return isAside || isNamed || l.position != nil && x.isLastRemark(c)
+		return isAside || isNamed
 	})
 }
 
-// hasNames reports whether a column has words that are no marks. It can be nil.
-func (x *guesser) hasNames(c *Column) bool {
-	isNoName := func(word string) bool { return isMark(word) || stanceOf(word).word != "" }
-	return c != nil && !x.isEmpty(c) && !x.isMostly(c, isNoName)
-}
-
-// isLong reports whether one column has the parties, and another the issues.
-func (x *guesser) isLong() bool {
-	l := x.namedLongColumns()
-	rest := x.unnamed(l)
-	isHeaded := x.hasNames(l.party) && x.wanted[l.party] == ""
-	hasNumbers := l.party != nil && x.isMostly(l.party, isNumeral) && x.repeats(l.party)
+// isLong reports whether the headings name a column for the parties, one for the issues, and one for what they hold.
+func (x *guesser) isLong(l longColumns) bool {
 	switch {
 	case x.chosenAs(RolePosition) != nil:
 		return true
-	case l.issue != nil && l.position != nil && (isHeaded || hasNumbers):
-		return true
-	case isHeaded && l.issue != nil && l.value != nil:
-		return len(rest) <= 1
-	case isHeaded && l.issue != nil && len(rest) <= 1 && slices.ContainsFunc(x.columns, x.hasLimits):
-		return true
-	case isHeaded && l.issue != nil && len(rest) == 1:
-		isOneOfSeveral := l.party.at < l.issue.at && !isIssueHead(key(l.issue.Heading)) // Party, Term, Area
-		return x.repeats(l.party) || x.repeats(l.issue) && !isOneOfSeveral
-	case isHeaded && l.issue != nil:
-		return partiesHead().MatchString(key(l.party.Heading)) && x.repeats(l.party) && x.repeats(l.issue)
-	case l.value != nil:
+	case l.party == nil || l.issue == nil || x.wanted[l.party] != "":
 		return false
-	case isHeaded:
-		hasIssues := l.position != nil && len(rest) > 0 || len(rest) == 2 && x.repeats(rest[0])
-		return hasIssues && x.repeats(l.party)
-	}
-	// Without the heading Party, two columns must repeat their names, and one other must remain.
-	all := slices.DeleteFunc(slices.Concat([]*Column{l.issue}, rest, []*Column{l.position}), func(c *Column) bool { return c == nil })
-	repeatsNames := func(c *Column) bool { return x.hasNames(c) && x.repeats(c) }
-	if len(all) != 3 || !repeatsNames(all[0]) || !repeatsNames(all[1]) {
+	case l.position != nil:
+		return true
+	case len(x.unnamed(l)) > 1:
 		return false
+	case l.value != nil: // in Term, Value, State, Rebels, the state is one party
+		return l.party.at < l.value.at || l.hasPartyAndIssue()
 	}
-	return l.position != nil || x.longParty(all[0], all[1]) != nil
+	return slices.ContainsFunc(x.columns, x.hasLimits)
 }
 
-// longParty returns which of two columns looks like the parties, or nil.
-func (x *guesser) longParty(a, b *Column) *Column {
-	switch left, right := x.look(x.texts(a)), x.look(x.texts(b)); {
-	case left == likeParties && right != likeParties:
-		return a
-	case right == likeParties && left != likeParties:
-		return b
-	}
-	return nil
+// hasPartyAndIssue reports whether the sheet has these two headings, which no party and no issue has for a name.
+func (l longColumns) hasPartyAndIssue() bool {
+	return l.party != nil && l.issue != nil && key(l.party.Heading) == "party" && issueHead().MatchString(key(l.issue.Heading))
 }
 
-// findLongColumns fills the parts that no heading names from left to right, unless it has to ask.
-func (x *guesser) findLongColumns() longColumns {
+// filledLongColumns fills the parts that no heading names from left to right.
+func (x *guesser) filledLongColumns() longColumns {
 	l := x.namedLongColumns()
 	rest := x.unnamed(l)
-	having := func(c *Column, what string, role Role) way {
-		return way{grid.Quoted(c.Heading) + " has the " + what, Long, c, role}
-	}
-	switch mayAsk := x.Layout == ""; {
-	case len(rest) < 2:
-	case l.party == nil && l.issue == nil:
-		if l.party = x.longParty(rest[0], rest[1]); l.party == nil && mayAsk {
-			x.ask(rest[0], "No heading says which column has the parties. Write Party above it, or set the column’s role.",
-				having(rest[0], "parties", RoleParty), having(rest[1], "parties", RoleParty))
-		}
-		rest = x.unnamed(l)
-	case l.party != nil && l.issue != nil && l.position == nil && mayAsk:
-		x.ask(rest[0], "No heading says which column has the positions. Write Position above it, or set the column’s role.",
-			having(rest[0], "positions", RolePosition), having(rest[1], "positions", RolePosition))
-	}
 	for _, part := range []**Column{&l.party, &l.issue, &l.position} {
 		if *part == nil && len(rest) > 0 {
 			*part, rest = rest[0], rest[1:]
@@ -134,15 +92,13 @@ func (x *guesser) findLongColumns() longColumns {
 	if l.position == nil {
 		l.position, l.value = l.value, nil
 	}
-	if l.party == nil || l.issue == nil || l.position == nil && !slices.ContainsFunc(x.columns, x.hasLimits) {
-		x.mistake(x.header, 0, "A sheet with %s needs three columns. Write the headings Party, Issue and Position.", Long.Words())
-	}
 	return l
 }
 
 func (x *guesser) rolesOfLong() {
-	l := x.findLongColumns()
-	if len(x.mistakes) > 0 {
+	l := x.filledLongColumns()
+	if l.party == nil || l.issue == nil || l.position == nil && !slices.ContainsFunc(x.columns, x.hasLimits) {
+		x.mistake(x.header, 0, "A sheet with %s needs three columns. Write the headings Party, Issue and Position.", Long.Words())
 		return
 	}
 	for _, c := range x.columns {

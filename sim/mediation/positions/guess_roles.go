@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/sim/mediation/grid"
 	"github.com/parley-sim/parley/sim/mediation/remarks"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -27,31 +26,15 @@ func (x *guesser) giveRoles() {
 	}
 }
 
-// findValueColumn settles which columns have the articles and the values. In another language, they are the first two.
+// findValueColumn settles which columns have the articles and the values. Without their headings, they are the first two.
 func (x *guesser) findValueColumn() {
-	titles, isHeaded := x.issueColumn(), x.title >= 0
-	x.title = titles.at
-	if c := x.headedAs(valueHeads...); x.value < 0 && c != nil {
-		x.value = c.at
-	}
-	if x.value >= 0 && x.value != x.title {
+	x.title = x.issueColumn().at
+	if values := x.valueColumn(); values != nil {
+		x.value = values.at
 		return
 	}
-	values := first(x.after(titles), func(c *Column) bool { return x.wanted[c] == "" })
-	if values == nil {
-		x.mistake(x.header, x.title, "The sheet needs columns for the terms and their values, and others beside them. "+
-			"Write headings such as: Article, Value, First draft, North, South.")
-		return
-	}
-	switch x.value = values.at; {
-	case x.Layout != "":
-	case isHeaded:
-		other := rowsAreIssues(values)
-		x.note("%s, %s: no heading says Value, so this column was read as the values. If %s, %s", x.place(x.body-1, x.value), grid.Quoted(values.Heading), other.means, x.how(other))
-	default:
-		x.doubt = fmt.Sprintf("%s: No row has the headings Article and Value, so the columns %s and %s were taken for them. If that is wrong, add a row of headings, such as: Issue, North, South.",
-			x.place(x.header, x.title), grid.Quoted(titles.Heading), grid.Quoted(values.Heading))
-	}
+	x.mistake(x.header, x.title, "The sheet needs columns for the terms and their values, and others beside them. "+
+		"Write headings such as: Article, Value, First draft, North, South.")
 }
 
 // rolesBesideArticles is for a table whose articles have rows.

@@ -2,9 +2,7 @@ package positions
 
 import (
 	"fmt"
-	"maps"
 	"slices"
-	"strings"
 
 	"github.com/parley-sim/parley/sim/mediation/grid"
 	"github.com/parley-sim/parley/sim/mediation/remarks"
@@ -27,7 +25,6 @@ func (x *guesser) rolesInWords() {
 			x.roleInWords(c)
 		}
 	}
-	x.findRemarks(open)
 	x.findAuthors(open)
 	x.findStrayLimits(open)
 }
@@ -54,7 +51,8 @@ func (x *guesser) roleInWords(c *Column) {
 	case author().MatchString(head), assumedFor().MatchString(head), namesPrivatePlan(c.Heading):
 		c.Role = RoleDraft
 	case x.mayNamePrivatePlan(c):
-		c.Role, c.Doubt = RoleDraft, "If it is a party rather than a plan, remove the label from its name."
+		x.mistake(x.body-1, c.at, "%s can be a party or a plan. For a party, remove the label. For a plan, write (private draft) instead.",
+			grid.Quoted(c.Heading))
 	case x.mustBeParty(c):
 		c.Role = RoleParty
 		if draftHead().MatchString(head) || bridgeHead().MatchString(head) {
@@ -68,41 +66,6 @@ func (x *guesser) roleInWords(c *Column) {
 		c.Role, c.Says, c.Doubt = RoleNotes, "not read", "It looks like remarks rather than a party."
 	default:
 		c.Role = RoleParty
-	}
-}
-
-// findRemarks looks for a column whose cells are unlike those of the other parties: words among marks, or long
-// sentences among short values.
-func (x *guesser) findRemarks(open []*Column) {
-	const sentence = 50 // bytes
-	parties := slices.DeleteFunc(slices.Clone(open), func(c *Column) bool { return c.Role != RoleParty || c.aspect.isLimit() })
-	if len(parties) < 3 {
-		return
-	}
-	isSide := remembered(func(word string) bool { return isMark(word) || sideOf(word).kind != noSide })
-	isOurs := func(word string) bool {
-		return isSide(word) || reference().MatchString(word) || remarks.RedLineMark().MatchString(word) || isLimitText(word)
-	}
-	length, marked := map[*Column]int{}, 0
-	for _, c := range parties {
-		texts := x.texts(c)
-		length[c] = len(strings.Join(texts, "")) / max(1, len(texts))
-		if x.isMostly(c, isSide) {
-			marked++
-		}
-	}
-	lengths := slices.Sorted(maps.Values(length))
-	median, mostAreMarked := lengths[(len(lengths)-1)/2], marked >= 2 && 2*marked >= len(parties)
-	for _, c := range parties {
-		isNamed := x.wanted[c] != "" || x.knownRole(c) != "" || c.aspect == positionAspect
-		switch {
-		case isNamed || length[c] == 0 || lookOf([]string{c.Heading}, nil) == likeParties:
-		case mostAreMarked && !x.hasAny(c, isOurs) && !x.mustBeParty(c):
-			c.Role, c.Says, c.Doubt = RoleNotes, "not read", "It has only words, where the parties have marks or numbers."
-		case length[c] >= sentence && length[c] >= 2*median:
-			c.Doubt, c.Instead = "Its cells are much longer than those of the others: "+
-				"check that it is a party and not a column of remarks.", RoleNotes
-		}
 	}
 }
 

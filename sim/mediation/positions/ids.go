@@ -6,9 +6,11 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/mediation/grid"
 	"github.com/parley-sim/parley/sim/mediation/matrix"
 	"github.com/parley-sim/parley/sim/mediation/remarks"
 )
@@ -16,19 +18,22 @@ import (
 // IDs makes ids from titles, each only once.
 type IDs map[string]bool
 
-// New returns an id for a title. The fallback is for a title without letters.
+// An id is cut after a word before it reaches longID bytes. Then it has cutID bytes at least, by which it is known as cut.
+const cutID, longID = 30, 40
+
+// New returns an id for a title. The fallback is for a title without letters, or one that cannot be cut.
 func (taken IDs) New(title, fallback string) string {
-	const longest = 40 // bytes
 	id := ""
 	for _, word := range wordsForID(title) {
-		if id != "" && len(id)+len(word) >= longest {
+		if id != "" && len(id)+len(word) >= longID {
+			id = terse.Only(len(id) >= cutID, id)
 			break
 		}
-		id = strings.TrimPrefix(id+"-"+strings.ToValidUTF8(word[:min(len(word), longest)], ""), "-")
+		id = strings.TrimPrefix(id+"-"+strings.ToValidUTF8(word[:min(len(word), longID)], ""), "-")
 	}
 	if id == "" {
 		id = fallback
-	} else if slices.Contains([]string{"null", "term", model.Everyone}, id) || strings.Trim(id, "0123456789") == "" {
+	} else if needsPrefix(id) {
 		id = fallback + "-" + id
 	}
 	for n, first := 2, id; taken[id]; n++ {
@@ -42,17 +47,57 @@ func wordsForID(title string) []string {
 	return strings.FieldsFunc(strings.ToLower(title), func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.Nd) })
 }
 
-// Continues reports whether an id has the words of its title and then others, as it does once the end of the
-// title has been deleted. A number that tells it from another of the taken ids does not count.
-func (taken IDs) Continues(id, title string) bool {
-	if stem := strings.TrimRight(id, "0123456789"); strings.HasSuffix(stem, "-") && taken[strings.TrimSuffix(stem, "-")] {
-		id = stem
-	}
-	inID, inTitle := wordsForID(id), wordsForID(title)
-	kept := wordsForID(withoutRemark(title))
-	isInTitle := len(inID) <= len(inTitle) && slices.Equal(inID, inTitle[:len(inID)])
-	return !isInTitle && len(kept) > 0 && len(inID) > len(kept) && slices.Equal(inID[:len(kept)], kept)
+func needsPrefix(id string) bool {
+	return slices.Contains([]string{"null", "term", model.Everyone}, id) || strings.Trim(id, "0123456789") == ""
 }
+
+// KeepsDeletedWords reports whether an id looks as if [IDs.New] made it before words were deleted from its title:
+// it has more words than the title, and either all of the title's in their order, or so many that it may have been cut.
+// What New adds by itself does not count: a number that tells two of the taken ids apart, and the "value" of value-100.
+func (taken IDs) KeepsDeletedWords(id, title string) bool {
+	if stem := strings.TrimRight(id, "0123456789"); strings.HasSuffix(stem, "-") && taken[strings.TrimSuffix(stem, "-")] {
+		id = strings.TrimSuffix(stem, "-")
+	}
+	if kind, rest, _ := strings.Cut(id, "-"); isOneOf(kind, "party", "draft", "article", "value") && needsPrefix(rest) {
+		id = rest
+	}
+	_, heading := matrix.Split(&terms.Term{Title: title})
+	inID, kept := wordsForID(id), wordsForID(withoutRemark(heading))
+	isStart := strings.HasPrefix(strings.Join(kept, "-"), id) // New cuts a very long word
+	if len(kept) == 0 || isStart || hasInOrder(wordsForID(title), inID) {
+		return false
+	}
+	return hasInOrder(inID, kept) || len(id) >= cutID
+}
+
+// hasInOrder reports whether some words are among all, in the same order.
+func hasInOrder(all, some []string) bool {
+	for _, word := range all {
+		if len(some) > 0 && some[0] == word {
+			some = some[1:]
+		}
+	}
+	return len(some) == 0
+}
+
+var plainName = grid.Pattern(`^[\pL\p{Nd}]+(?:(?:,? |['’])[\pL\p{Nd}]+)+$`)
+
+// isDerived reports whether a scenario file derives the id of a capital or a plan from its name. Then the file
+// has only the name, and words that are deleted from it stay nowhere. Terms and values have no derived ids.
+func isDerived(id, name string) bool {
+	return plainName().MatchString(name) && scenarios.IDFrom(name) == id
+}
+
+// inFile returns what a new scenario file calls a capital or a plan.
+func inFile(id, name string) string {
+	if isDerived(id, name) {
+		return scenarios.WriteText(name)
+	}
+	return id
+}
+
+func (p *Party) inFile() string { return inFile(p.ID, p.Name) }
+func (d *Draft) inFile() string { return inFile(d.ID, d.Title) }
 
 // withoutRemark returns the part of a title that an id may have: nothing from a bracket on, and no words that a
 // redacted copy withholds. An id stays when its title is edited, and is in every capital's directory.

@@ -189,6 +189,5 @@ func (x *guesser) mayNamePrivatePlan(c *Column) bool {
 	}
 	rest := c.unlabelled()
 	_, a := splitAspect(rest)
-	isAboutParty := a != noAspect || x.look([]string{rest}) == likeParties
-	return !isAboutParty && !remarks.AnalystWord().MatchString(key(rest)) && !bridgeHead().MatchString(key(rest))
+	return a == noAspect && !remarks.AnalystWord().MatchString(key(rest)) && !bridgeHead().MatchString(key(rest))
 }

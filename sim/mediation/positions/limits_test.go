@@ -37,10 +37,7 @@ func TestLimits(t *testing.T) {
 		{columns(1001, 1), "ALP1: " + tooMany},
 		{columns(0, 1000), "ALN1: " + tooMany},
 		{columns(1000, 1001), "BXZ1: " + tooMany},
-		{",Border,Tax\n" + times(999, "Party %d,a,b\n"), "<nil>"},
-		{",Border,Tax\n" + times(1000, "Party %d,a,b\n"), "A1: Two layouts fit"},
-		{",Aa,Bb\n" + times(2000, "E%d,a,b\n"), "A1: Two layouts fit"},
-		{",Aa,Bb\n" + times(2001, "E%d,a,b\n"), "A1: No layout fits: no heading says Article, Issue or Party, and the sheet has more than 2000 rows."},
+		{"Party,Border,Tax\n" + times(999, "Party %d,a,b\n"), "<nil>"},
 		{"Party,Issue,Position\n" + times(1000, "P%[1]d,I%[1]d,a\n"), "The sheet is too large: the limit is one million positions (parties × issues)."},
 	} {
 		if got := mistakesOf(c[0]); !strings.HasPrefix(got, c[1]) {

@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim/mediation/grid"
 )
 
@@ -24,6 +25,7 @@ type likeness int
 const (
 	unlike likeness = iota
 	perhaps
+	likely
 	same
 )
 
@@ -81,11 +83,13 @@ func (p *pairer) pair(what string, now, old []string, compare func(i, j int) lik
 			was[i], free[like[i][0]] = like[i][0], false
 		}
 	}
+	offered := make([]int, len(old)) // so that the answers to several questions fit together
 	for _, i := range open {
-		if k := slices.IndexFunc(like[i], func(j int) bool { return free[j] }); k >= 0 && was[i] < 0 {
-			p.questions = append(p.questions, Question{old[like[i][k]], now[i],
-				fmt.Sprintf("The sheet has a new %s, %s, but is missing %s. Are they the same?", what, grid.Quoted(now[i]),
-					grid.Quoted(old[like[i][k]]))})
+		if missing := terse.Filter(like[i], func(j int) bool { return free[j] }); len(missing) > 0 && was[i] < 0 {
+			j := slices.MinFunc(missing, func(a, b int) int { return offered[a] - offered[b] })
+			offered[j]++
+			p.questions = append(p.questions, Question{old[j], now[i],
+				fmt.Sprintf("The sheet has a new %s, %s, but is missing %s. Are they the same?", what, grid.Quoted(now[i]), grid.Quoted(old[j]))})
 		}
 	}
 	return was

@@ -10,6 +10,8 @@ import (
 	"github.com/parley-sim/parley/sim/mediation/remarks"
 )
 
+var acronym = grid.Pattern(`^\p{Lu}[\p{Lu}./&+-]{1,7}$`)
+
 // position is a holder's cell, in its parts.
 type position struct {
 	*holder

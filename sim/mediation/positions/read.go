@@ -88,9 +88,6 @@ func read(source table, s shape, into *Sheet) (*Sheet, error) {
 	if len(r.mistakes) == 0 {
 		return sheet, nil
 	}
-	if s.doubt != "" {
-		r.mistakes = slices.Insert(r.mistakes, 0, s.doubt)
-	}
 	return &Sheet{Layout: s.layout, Columns: sheet.Columns, Notes: r.notes}, r.mistakes
 }
 

@@ -34,7 +34,6 @@ type shape struct {
 	columns      []Column // one for each of the grid
 	names        []Column // if the parties have rows: one for each column of the turned table
 	notes        []string // what no heading has told
-	doubt        string   // a guess that is told only before mistakes, which it may have caused
 }
 
 // withShape returns the table with the headings and roles of a shape.

@@ -118,7 +118,7 @@ func (c sheetCase) run(t testing.TB) (whole, short string) {
 		c.checkScenario(t, text)
 		short = folded(text)
 	}
-	whole = text
+	whole = withIDs(text)
 	for _, column := range sheet.Columns {
 		whole += column.String() + "\n"
 	}

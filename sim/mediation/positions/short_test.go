@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/mediation/positions"
 )
 
@@ -12,6 +13,7 @@ import (
 // what has exactly the usual form, so any other change shows.
 
 var (
+	namedKey   = regexp.MustCompile(`(?m)^  ([^\s:]+[ '’][^:\n]+):\n`)
 	deeperLine = regexp.MustCompile(`\n {4,}`)
 	plainParty = regexp.MustCompile(`(?m)^(\S+): name: (\S+) (policy: \{\}\n)?`)
 	madePaper  = regexp.MustCompile(`(?m)^paper-of-(\S+): title: Position of (\S+) working: true terms:`)
@@ -36,9 +38,22 @@ func without(text string, pattern *regexp.Regexp, short func(m []string) string)
 	return pattern.ReplaceAllStringFunc(text, func(match string) string { return short(pattern.FindStringSubmatch(match)) })
 }
 
+// withIDs writes the parties and drafts whose ids are derived as the others are written: with id and name.
+func withIDs(text string) string {
+	capitals, _, _ := strings.Cut(text, "\nterms:\n")
+	for _, m := range namedKey.FindAllStringSubmatch(text, -1) {
+		key := map[bool]string{true: "name", false: "title"}[strings.Contains(capitals, m[0])]
+		id := scenarios.IDFrom(m[1])
+		text = strings.Replace(text, m[0], fmt.Sprintf("  %s:\n    %s: %s\n", id, key, m[1]), 1)
+		reference := regexp.MustCompile(`(propose: |by: |party: |members: \[(?:[^\]]*, )?)` + regexp.QuoteMeta(m[1]) + `([,}\]])`)
+		text = reference.ReplaceAllString(text, "${1}"+id+"${2}")
+	}
+	return text
+}
+
 // folded gives each party, article and draft of a scenario one line. An id is left out if its title tells it.
 func folded(text string) string {
-	text = strings.ReplaceAll(deeperLine.ReplaceAllString(text, " "), "\n  ", "\n")
+	text = strings.ReplaceAll(deeperLine.ReplaceAllString(withIDs(text), " "), "\n  ", "\n")
 	text = without(text, proposal, func(m []string) string {
 		if m[1] == "paper-of-"+m[2] || m[2] == "mediator" {
 			return " " + m[1]

@@ -31,7 +31,9 @@ var (
 	articleHeads = []pattern{anyOf(`articles?|term|issue`),
 		anyOf(`(?:\pL+ )?(?:issues?|questions?|statement|thesis|these|stelling|item|clause|provision|motion|resolution|measure|policy|artikel|art[ií]culo|статья|стаття|вопрос|питання|المادة)` + nameOf),
 		anyOf(`(?:\pL+ )?(?:topics?|subject|area|thema|sujet|th[èe]se|thème|tema)` + nameOf)}
-	valueHeads = []pattern{anyOf(`values?|options?`), anyOf(`valeur|wert|valor|значение|значення|вариант|варіант|القيمة`)}
+	issueHead        = anyOf(`(?:key )?issues?|articles?`) // no single issue has such a title
+	plainArticleHead = anyOf(`terms?|topics?|questions?`)  // and these are titles only in a row for each party
+	valueHeads       = []pattern{anyOf(`values?|options?`), anyOf(`valeur|wert|valor|значение|значення|вариант|варіант|القيمة`)}
 
 	numberHead  = anyOf(`#|no\.?|nr\.?|n[°º]|№|num\.?|number|id|art\.?|\pL+[ _:]+(?:id|no\.|nr\.?)`)
 	wordingHead = anyOf(`wording`)

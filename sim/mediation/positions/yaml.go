@@ -46,7 +46,7 @@ func (s *Sheet) Scenario(name string) (file string, defaults []string) {
 	line("\ncapitals:")
 	line("  %s: {name: Mediator, role: mediator} # proposes %s, and does not vote", mediator, proposes)
 	for _, p := range s.Parties {
-		members = append(members, p.ID)
+		members = append(members, p.inFile())
 		s.writeParty(line, p)
 	}
 	line("\nterms:")
@@ -55,7 +55,10 @@ func (s *Sheet) Scenario(name string) (file string, defaults []string) {
 	}
 	line("\nprocedures:\n  signing:\n    stages: [{members: [%s], rule: unanimous, window: 15d}]\n\nplans:", strings.Join(members, ", "))
 	for _, d := range drafts {
-		if line("  %s:\n    title: %s", d.ID, scenarios.WriteText(d.Title)); d.Working {
+		if line("  %s:", d.inFile()); !isDerived(d.ID, d.Title) {
+			line("    title: %s", scenarios.WriteText(d.Title))
+		}
+		if d.Working {
 			line("    working: true")
 		}
 		line("    terms:")
@@ -67,13 +70,17 @@ func (s *Sheet) Scenario(name string) (file string, defaults []string) {
 	}
 	line("\nscript:")
 	for _, d := range drafts {
-		line("  - {at: 0h, propose: %s, by: %s}", d.ID, cmp.Or(d.By, &Party{ID: mediator}).ID)
+		line("  - {at: 0h, propose: %s, by: %s}", d.inFile(), cmp.Or(d.By, &Party{ID: mediator}).inFile())
 	}
 	if s.Unread != nil {
 		line("\nunread: # the briefing quotes these words, and nothing is computed from them")
 	}
 	for _, u := range s.Unread {
-		line("  - %s", WriteUnread(u.inScenario()))
+		x := u.inScenario()
+		if p := s.Party(x.Party); p != nil && isDerived(p.ID, p.Name) {
+			x.Party = p.Name
+		}
+		line("  - %s", WriteUnread(x))
 	}
 	return b.String(), defaults
 }
@@ -85,7 +92,9 @@ func (s *Sheet) writeParty(line func(string, ...any), p *Party) {
 			scores = append(scores, a.ID+": "+points)
 		}
 	}
-	line("  %s:\n    name: %s", p.ID, scenarios.WriteText(p.Name))
+	if line("  %s:", p.inFile()); !isDerived(p.ID, p.Name) {
+		line("    name: %s", scenarios.WriteText(p.Name))
+	}
 	if len(scores) > 0 {
 		line("    scores:\n      %s", strings.Join(scores, "\n      "))
 	}

@@ -5,7 +5,6 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/cluster/agenda"
 	"github.com/parley-sim/parley/scenarios/model"
-	"github.com/parley-sim/parley/sim/mediation/matrix"
 	"github.com/parley-sim/parley/sim/mediation/positions"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -24,8 +23,7 @@ func longIDsText(s *model.Scenario) (lines string) {
 		all = append(all, titled{p.ID, p.Draft.Title})
 	}
 	for _, t := range s.Charter.Terms {
-		_, heading := matrix.Split(&t)
-		all = append(all, titled{t.ID, heading})
+		all = append(all, titled{t.ID, t.Title})
 		for i, title := range t.Titles {
 			all = append(all, titled{t.Options[i], title})
 		}
@@ -35,7 +33,7 @@ func longIDsText(s *model.Scenario) (lines string) {
 		taken[x.id] = true
 	}
 	for _, x := range all {
-		if taken.Continues(x.id, x.title) {
+		if taken.KeepsDeletedWords(x.id, x.title) {
 			lines += fmt.Sprintf("  the id %s, which says more than its title %s\n", text.Quoted(text.OneLine(x.id)), text.Quoted(text.OneLine(x.title)))
 		}
 	}

@@ -43,7 +43,7 @@ type ImportOptions struct {
 	Same   []string // with Into: "OLD=NEW" for what was renamed, and "=NEW" for what is new
 
 	// Command has the words of the command line that asks; the default is "parley import" and the file. Where
-	// a sheet can be read in two ways, the error repeats it with the flags for each.
+	// the headings name no layout, the error repeats it with the flags for each.
 	Command []string
 }
 

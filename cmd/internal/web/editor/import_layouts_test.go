@@ -148,7 +148,7 @@ func (p *positionSet) table(layout string) [][]string {
 		}
 		rows[rowOf[name]][slices.Index(rows[0], heading)] = text
 	}
-	rows[0] = map[string][]string{"issues": {pick(p.Rand, "Issue", "", "Topic")}, "parties": {pick(p.Rand, "Party", "", "Country")}, "values": {"Article", "Value"},
+	rows[0] = map[string][]string{"issues": {pick(p.Rand, "Issue", "Topic")}, "parties": {pick(p.Rand, "Party", "Country")}, "values": {"Article", "Value"},
 		"long": {"Party", "Issue"}}[layout]
 	if layout == "long" && cells[0].value != "" {
 		rows[0] = append(rows[0], "Option")

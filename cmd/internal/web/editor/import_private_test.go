@@ -172,7 +172,6 @@ func TestPrivateLabelElsewhere(t *testing.T) {
 		"Party,Zone\nFirms (private sector),Wide\nSouth,Narrow\n":                                    "A2, “Firms (private sector)”: a party",
 		"Party,Zone\nFrance (very confidential),Wide\nSouth,Narrow\n":                                "A2, “France (very confidential)”: a party",
 		"Term,Value,Private drafts,,Parties,\n,,A,B,North,South\nZone,Wide,x,,needs,\n,Low,,x,,\n":   "D, “B”: a private draft",
-		"Party,Zone\nFrance (confidential),Wide\nSouth,Narrow\n":                                     "A2, “France (confidential)”: a party",
 		"Issue,North (by North) (private),South\nZone,Wide,Narrow\n":                                 "B, “North (by North) (private)”: a party, and its assumed",
 		"Issue,North,South,Assessment (internal)\nZone,Wide,Narrow,Hard\n":                           "D, “Assessment (internal)”: not read",
 		"Term,Value,Drafts (private),,Parties,\n,,A,B,North,South\nZone,Wide,x,,needs,\n,Low,,x,,\n": "D, “B”: a private draft",
@@ -232,7 +231,7 @@ func TestUnlabelledColumnRenamesNoProposedPlan(t *testing.T) {
 				t.Errorf("%s changes %q, with the notes %q", heading, linesOnlyIn(x.Text, proposed), x.Notes)
 			}
 		}
-		if got := mustImport(t, sheetWithPlan("values", "New name"+by), proposed).Text; got != strings.Replace(proposed, "title: Plan B", "title: New name", 1) {
+		if got := mustImport(t, sheetWithPlan("values", "New name"+by), proposed).Text; !slices.Equal(linesOnlyIn(got, proposed), []string{"    title: New name"}) {
 			t.Errorf("a heading with a proposer changes %q", linesOnlyIn(got, proposed))
 		}
 	}

@@ -26,7 +26,7 @@ func withTrade(troops, aid string) string {
 
 // keptTables has sheets in Markdown, and some whose import names a flag: see wantParts. Package positions has the others.
 var keptTables = [][]string{
-	{",Aldria,Borvia\nEld,Ours,Theirs\n", "REFUSED", "A1: Two layouts fit", "!\nA2", "!--layout to choose"},
+	{",Aldria,Borvia\nEld,Ours,Theirs\n", "REFUSED", "A1: The headings do not say", "!\nA2", "!--layout to choose"},
 	{"Party,Leader,Zone,Notes\nNorth,N,Wide,a\nSouth,S,Narrow,\nSource: press,,,\n", "members: [north, south]", "B, “Leader”: not read", "--column B=article", "Row 4, "},
 	{"# Talks\n\n| Issue | **North** | South |\n|---|:-:|---|\n| Term | 6, 12, 24, 36 months | a \\| b |\n", "members: [north, south]", "6, 12, 24, 36 months", "a | b"},
 	{"Item,Status\nBlockade,Active\n", "REFUSED", "A1: No column beside the issues", "--column B=party", "!no values"},

@@ -46,7 +46,6 @@ func importInto(ctx context.Context, g *grid.Grid, o ImportOptions) *importing {
 		}
 		if x.err == nil && x.text != o.Into {
 			x.assumed = append(x.assumed, keptHeading(x.sheet, after)...)
-			x.warnings = append(x.warnings, addedVoters(old, x.sheet, o.Same)...)
 			x.changes, x.err = changes(ctx, q.s, after)
 		}
 	}

@@ -116,8 +116,8 @@ func TestSecondRound(t *testing.T) {
 		{[]string{"5. Amnesty", "5. Pardons"}, []string{"5. Amnesty=5. Pardons"}, []string{"amnesty: {title: 5. Pardons,", "!pardons:"}},
 		{[]string{"5. Amnesty", "5. Pardons", "Draft A", "Draft A (by the mediator)"}, []string{"=5. Pardons"}, []string{"pardons: {title: 5. Pardons,", "kept in the scenario: the term “5. Amnesty”"}},
 		{nil, []string{"a=b"}, []string{"REFUSED", "“a=b” does not match anything"}},
-		{[]string{",North,", ",The North,", "UN,x,x,refuses", "UN,x,x,"}, nil, []string{"name: The North", "red_lines: [{first: b, second: a}] # from the press", "[north, south]"}},
-		{[]string{",North,", ",Aldria,"}, nil, []string{"name: Aldria", "[north, south]"}},
+		{[]string{",North,", ",The North,", "UN,x,x,refuses", "UN,x,x,"}, []string{"North=The North"}, []string{"name: The North", "red_lines: [{first: b, second: a}] # from the press", "[north, south]"}},
+		{[]string{",North,", ",Aldria,"}, []string{"North=Aldria"}, []string{"name: Aldria", "[north, south]"}},
 		{[]string{",North,", ",Aldria,", "UN,x,x,refuses", "UN,x,x,"}, nil, []string{"REFUSED", "a new party, “Aldria”, but is missing “North”"}},
 		{[]string{",North,", ",Aldria,", "UN,x,x,refuses", "UN,x,x,accepts"}, []string{"=Aldria"}, []string{"[north, south, aldria]", "kept in the scenario: the party North"}},
 		{[]string{",North,", ",Aldria,", "UN,x,x,refuses", "UN,x,x,accepts"}, nil, []string{"REFUSED"}},
@@ -204,24 +204,22 @@ func TestASheetInventsNoProposer(t *testing.T) {
 	}
 }
 
-func TestAPartialSheetThatAddsAVoterWarns(t *testing.T) {
-	read := func(sheet string, o editor.ImportOptions) *editor.Imported {
-		x, err := editor.ImportFile(t.Context(), "s.csv", []byte(sheet), o)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return x
+func TestAnUnknownPartyNeedsAnAnswer(t *testing.T) {
+	const whole = "Article,Value,First draft,North Aldria,South\nStart,At once,x,refuses,accepts\n,Later,,accepts,refuses\n"
+	x, err := editor.ImportFile(t.Context(), "s.csv", []byte(whole), editor.ImportOptions{})
+	if err != nil {
+		t.Fatal(err)
 	}
-	const whole = "Article,Value,First draft,North,South\nStart,At once,x,refuses,accepts\n,Later,,accepts,refuses\n"
-	file := read(whole, editor.ImportOptions{}).Text
-	wantParts(t, "a new import", file, "format: 2\n", "!horizon")
-	for _, c := range []struct{ party, same, want string }{
-		{"Aldria", "", `North or South, import into the original scenario again with --same ` + child.Quote("OLD=Aldria")},
-		{"Aldria", "=Aldria", "!--same"},
-		{"Aldria", "North=Aldria", "!--same"},
-		{"North", "", "!--same"},
+	wantParts(t, "a new import", x.Text, "format: 2\n", "!horizon", "!north-aldria", "!first-draft")
+	for answer, want := range map[string][]string{
+		"":                  {"REFUSED", "--same " + child.Quote("North Aldria=East"), "--new East"},
+		"=East":             {"name: East", "east]"},
+		"North Aldria=East": {"name: East", "!east:"},
 	} {
-		x := read("Article,Value,"+c.party+"\nStart,At once,accepts\n", editor.ImportOptions{Into: file, Same: strings.Fields(c.same)})
-		wantParts(t, c.party+" "+c.same, strings.Join(x.Notes, "\n"), c.want)
+		o := editor.ImportOptions{Into: x.Text}
+		if answer != "" {
+			o.Same = []string{answer}
+		}
+		wantParts(t, answer, importAll(t, "s.csv", "Article,Value,East,South\nStart,At once,refuses,accepts\n", o), want...)
 	}
 }

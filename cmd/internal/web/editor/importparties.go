@@ -13,7 +13,6 @@ import (
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/mediation/feasible"
 	"github.com/parley-sim/parley/sim/mediation/positions"
-	"github.com/parley-sim/parley/sim/text"
 )
 
 // party writes into the scenario what has changed in a party's column.
@@ -56,29 +55,6 @@ func (m *merger) addMember(p *positions.Party) {
 		}
 		return ids
 	})
-}
-
-// addedVoters warns of each party that a partial sheet adds, because it may be a missing party under a new name.
-// It skips those that the user's answers declare to be new.
-func addedVoters(old, now *positions.Sheet, answers []string) (warnings []string) {
-	missing := now.MissingVoters(old)
-	if missing == nil {
-		return nil
-	}
-	oldName := "OLD"
-	if len(missing) == 1 {
-		oldName = missing[0]
-	}
-	for _, p := range now.Parties {
-		declaresNew := func(answer string) bool { return !positions.Renamed(answer, "="+p.Name) }
-		if old.Party(p.ID) != nil || slices.ContainsFunc(answers, declaresNew) {
-			continue
-		}
-		warnings = append(warnings, fmt.Sprintf("Warning: the sheet adds %s as a new voting party. "+
-			"If it is a new name for %s, import into the original scenario again with %s.",
-			text.Quoted(p.Name), text.Join(missing, "or"), pastedFlag("--same", oldName+"="+p.Name)))
-	}
-	return warnings
 }
 
 // list replaces the items of a policy's list that are about an article whose cells have changed.
