@@ -122,7 +122,7 @@ func (x *guesser) isRowBelow(header, i int) bool {
 		}
 	}
 	isPlain := func(word string) bool {
-		return issueHead().MatchString(word) || isOneOf(word, "topic", "party", "country")
+		return issueHead().MatchString(word) || plainPartyHead().MatchString(word) || word == "topic"
 	}
 	return !hasAspects(below) && !slices.ContainsFunc(below[:2], isPlain)
 }

@@ -39,6 +39,8 @@ func (x *guesser) headedLayout() Layout {
 		return ""
 	case partiesLead:
 		return ByParty
+	case x.title < 0 && x.headedAs(plainPartyHead) != nil && !memberHead().MatchString(key(corner.Heading)): // but Name, Party can be either
+		return ByParty
 	case x.title < 0:
 		return ""
 	case x.value >= 0:
@@ -161,12 +163,8 @@ func (x *guesser) partyColumn() *Column {
 
 // firstColumn returns the first column whose heading is not that of notes, row numbers or sections.
 func (x *guesser) firstColumn() *Column {
-	all := x.candidates()
-	if len(all) > 1 && all[0].Heading == "" && x.wanted[all[0]] == "" && key(all[1].Heading) == "party" {
-		return all[1]
-	}
 	hasNames := func(c *Column) bool {
 		return x.wanted[c] != "" || !doubtHead().MatchString(key(c.Heading)) || isArticleHead(key(c.Heading))
 	}
-	return cmp.Or(first(all, hasNames), x.columns[0])
+	return cmp.Or(first(x.candidates(), hasNames), x.columns[0])
 }

@@ -77,7 +77,7 @@ func (x *guesser) isLong(l longColumns) bool {
 
 // hasPartyAndIssue reports whether the sheet has these two headings, which no party and no issue has for a name.
 func (l longColumns) hasPartyAndIssue() bool {
-	return l.party != nil && l.issue != nil && key(l.party.Heading) == "party" && issueHead().MatchString(key(l.issue.Heading))
+	return l.party != nil && l.issue != nil && plainPartyHead().MatchString(key(l.party.Heading)) && issueHead().MatchString(key(l.issue.Heading))
 }
 
 // filledLongColumns fills the parts that no heading names from left to right.

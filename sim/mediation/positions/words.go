@@ -32,13 +32,14 @@ var (
 		anyOf(`(?:\pL+ )?(?:issues?|questions?|statement|thesis|these|stelling|item|clause|provision|motion|resolution|measure|policy|artikel|art[ií]culo|статья|стаття|вопрос|питання|المادة)` + nameOf),
 		anyOf(`(?:\pL+ )?(?:topics?|subject|area|thema|sujet|th[èe]se|thème|tema)` + nameOf)}
 	issueHead        = anyOf(`(?:key )?issues?|articles?`) // no single issue has such a title
-	plainArticleHead = anyOf(`terms?|topics?|questions?`)  // and these are titles only in a row for each party
+	plainArticleHead = anyOf(`terms?|topics?|questions?`)  // beside Party, a title such as Foreign policy is one issue
 	valueHeads       = []pattern{anyOf(`values?|options?`), anyOf(`valeur|wert|valor|значение|значення|вариант|варіант|القيمة`)}
 
 	numberHead  = anyOf(`#|no\.?|nr\.?|n[°º]|№|num\.?|number|id|art\.?|\pL+[ _:]+(?:id|no\.|nr\.?)`)
 	wordingHead = anyOf(`wording`)
 	partiesHead = anyOf(`(?:(?:political )?(?:party|parties)|country|countries|(?:member[ _])?states?|actors?|sides?|stakeholders?|delegations?|` +
 		`candidates?|partei|parti|partido|partij|pays|país|страна|сторона)` + nameOf)
+	plainPartyHead = anyOf(`party|country`)                                 // no single party has such a name
 	memberHead     = anyOf(`name|member|group|faction|organi[sz]ation|who`) // the parties, in the long layout
 	positionHead   = anyOf(`(?:position|stance|answer|response|vote|opinion|view|support|antwort|réponse|posición|позиция)(?:: position)?`)
 	pointsHead     = anyOf(`points|score`)

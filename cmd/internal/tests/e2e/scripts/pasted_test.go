@@ -146,7 +146,7 @@ var errands = map[string]func(d desk){
 		d.follow("import", []string{"check", "run", "why"}[d.r.IntN(3)], "--", d.write(d.name(".csv"), sheet))
 	},
 	"import": func(d desk) {
-		d.follow("import", "import", "--", d.write(d.name(".csv"), ",Aldria,Borvia\nEld,Ours,Theirs\n"))
+		d.follow("import", "import", "--", d.write(d.name(".csv"), "Wer,Was,Wie\nAa,Eld,1\nBb,Fen,2\n"))
 	},
 	"lesson": func(d desk) {
 		dir := d.name("")
