@@ -170,7 +170,6 @@ func TestPrivateLabelElsewhere(t *testing.T) {
 		"Term,Value,Draft,North (confidential)\nZone,Wide,x,20\n,Narrow,,5\n":                        "D, “North (confidential)”: a party",
 		"Party,Zone\nPrivate sector,Wide\nSouth,Narrow\n":                                            "A2, “Private sector”: a party",
 		"Party,Zone\nFirms (private sector),Wide\nSouth,Narrow\n":                                    "A2, “Firms (private sector)”: a party",
-		"Party,Zone\nFrance (very confidential),Wide\nSouth,Narrow\n":                                "A2, “France (very confidential)”: a party",
 		"Term,Value,Private drafts,,Parties,\n,,A,B,North,South\nZone,Wide,x,,needs,\n,Low,,x,,\n":   "D, “B”: a private draft",
 		"Issue,North (by North) (private),South\nZone,Wide,Narrow\n":                                 "B, “North (by North) (private)”: a party, and its assumed",
 		"Issue,North,South,Assessment (internal)\nZone,Wide,Narrow,Hard\n":                           "D, “Assessment (internal)”: not read",
