@@ -48,11 +48,11 @@ type program struct {
 	protocol       int              // the version with which it has greeted; 0 until then
 	wakes          int              // how many of its answers had a "wake"
 	correcting     bool             // it is asked only to hear of its refusals
-	refusals       []refusal        // its moves with a wrong value, of which it has not heard yet
+	refusals       []refusal        // its unsent moves, of which it has not heard yet
 	woken          bool             // the time that it set with "wake" has come, so it is asked even if nothing has happened
 }
 
-// refusal is a move with a value that its term cannot have. It is in no record, so only its program hears of it.
+// refusal is a move that was refused before it was sent. It is in no record, so only its program hears of it.
 type refusal struct {
 	heard viewMove
 	after uint64 // the number of the last move that its capital had applied
@@ -126,13 +126,18 @@ func (pl *players) askProgram(c *capital) {
 	if reply.wake > 0 {
 		pl.wakeProgram(c, reply.wake)
 	}
+	amendments := map[string][]*Played{} // by plan
 	for _, m := range reply.moves {
 		p.report.Moves++
+		var played *Played
 		if m.wrong != "" {
-			pl.refuseValue(c, &m)
-			continue
+			played = pl.refuseValue(c, &m)
+		} else {
+			played = pl.submitter.submitChosen(c, pl.moves.fill(&m.move, c), m.written, amendments[m.move.Plan]...)
 		}
-		pl.submitter.submitChosen(c, pl.moves.fill(&m.move, c), m.written)
+		if m.move.Verb == terms.VerbAmend {
+			amendments[m.move.Plan] = append(amendments[m.move.Plan], played)
+		}
 	}
 	// Only one more view: a program that repeats its mistake would otherwise be asked without end.
 	if len(p.refusals) > 0 && !corrected {
@@ -162,11 +167,12 @@ func (pl *players) wakeProgram(c *capital, after terms.Duration) {
 
 // refuseValue refuses a move with a wrong value before it is sent. So the record has only moves
 // that a script can make, too, and the run can be kept as a scenario.
-func (pl *players) refuseValue(c *capital, m *programMove) {
+func (pl *players) refuseValue(c *capital, m *programMove) *Played {
 	c.program.tellRefusal(c, &m.move, m.wrong)
 	played := &Played{Move: m.move, Outcome: "refused", Code: terms.RefusedMalformed, Reason: m.wrong, First: pl.now, Policy: true, Written: m.written, Unsent: true}
 	played.Fate = Fate{Is: FateVoid, Code: played.Code, Due: pl.now, Made: pl.now, Ended: pl.now}
 	pl.report.Timeline = append(pl.report.Timeline, Item{Kind: ItemMove, At: pl.now, Fraction: pl.fraction, RaftAt: pl.raftTime(), Capital: c.id, Move: played})
+	return played
 }
 
 // tellRefusal adds to the next view of the program that a move was refused, which the record does not have.

@@ -3,12 +3,14 @@ package sim_test
 import (
 	"encoding/json"
 	"fmt"
+	"math/rand/v2"
 	"os/exec"
 	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim"
 )
 
@@ -147,6 +149,47 @@ func TestAnAmbiguousLineIsRefused(t *testing.T) {
 		r := play(t, parseText(t, file), sim.Options{On: sim.Direct, Programs: true, Patience: sim.MaxPatience})
 		if got := r.Programs[0].Fault; !strings.Contains(got, c.want) || c.want == "" && got != "" {
 			t.Errorf("%s: got the fault %q, want %q", c.instead, got, c.want)
+		}
+	}
+}
+
+// A consent is dropped exactly if an amendment of its plan was refused before it in the same answer, also after waiting for a quorum.
+func TestAProgramNeverConsentsInPlaceOfItsAmendment(t *testing.T) {
+	if _, err := exec.LookPath("sh"); err != nil {
+		t.Skip("NOT RUN: there is no sh")
+	}
+	const file = `format: 2
+capitals:
+  a: {}
+  b: {}
+  c: {policy: {replies_in: 6h, program: [sh, -c, 'read -r x; echo "$0"; read -r x; echo "$1"; while read -r x; do echo "$x" >&2; echo "$2"; done',
+    '{"type": "hello", "protocol": 2}', '{"moves": [%s]}', '{"moves": []}']}}
+terms: {fare: {choice: [low, high]}}
+procedure: {rule: unanimous, window: 10d, decides: at-close}
+plans: {treaty: {terms: {fare: low}}, aid: {terms: {fare: low}}}
+script: [{at: 0s, propose: treaty, by: a}, {at: 0s, propose: aid, by: a}, {at: 3d, say: hello, by: b}%s]
+`
+	moves := []string{`{"amend": "treaty", "set": {"fare": "higher"}}`, `{"amend": "treaty", "set": {"fare": "high"}, "version": 7}`,
+		`{"consent": "treaty"}`, `{"consent": "aid"}`, `{"object": "treaty"}`}
+	for seed := range uint64(12) {
+		var answer []string
+		isRefused, isDropped := false, false
+		for _, i := range rand.New(rand.NewPCG(seed, 0)).Perm(len(moves)) {
+			if i != int(seed%2) { // one kind of refusal at a time
+				answer, isDropped, isRefused = append(answer, moves[i]), isDropped || i == 2 && isRefused, isRefused || i < 2
+			}
+		}
+		fault := []string{"", ", {at: 1h, isolate: c, for: 1d}"}[seed/2%2]
+		r := play(t, parseText(t, fmt.Sprintf(file, strings.Join(answer, ", "), fault)), sim.Options{Programs: true, Patience: sim.MaxPatience})
+		isRecorded := func(verb terms.Verb, plan string) bool {
+			return slices.ContainsFunc(r.Record, func(e terms.Entry) bool { return e.Move.Capital == "c" && e.Move.Verb == verb && e.Move.Plan == plan })
+		}
+		isTold := strings.Contains(r.Programs[0].Log, "in the same answer")
+		if isRecorded(terms.VerbConsent, "treaty") == isDropped || isTold != isDropped || r.Moves.Unknown > 0 {
+			t.Errorf("seed %d: %v: want dropped = %t, but the program heard %s", seed, answer, isDropped, r.Programs[0].Log)
+		}
+		if !isRecorded(terms.VerbConsent, "aid") || !isRecorded(terms.VerbObject, "treaty") {
+			t.Errorf("seed %d: %v: another move was lost", seed, answer)
 		}
 	}
 }

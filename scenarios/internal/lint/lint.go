@@ -32,9 +32,12 @@ type Linter struct {
 
 // Lint adds warnings about what is allowed, but is probably a mistake. The file must have no
 // errors. Other warnings are added where a value is read: see [syntax.Reader.Warn].
-// Only checkVetoes adds errors.
+// Only checkVetoes and checkNegations add errors.
 func (p *Linter) Lint(f syntax.Value) {
 	p.checkVetoes(f) // first, because too much work ends the linting
+	for _, v := range negatable(f) {
+		p.checkNegations(v)
+	}
 	p.settings, p.proposed = map[string][]terms.Setting{}, map[string]terms.Duration{}
 	p.hasOtherAuthors = p.hasProgram() || p.Scenario.Bargains()
 	for i := range p.Scenario.Plans {
@@ -87,9 +90,6 @@ func (p *Linter) Lint(f syntax.Value) {
 	p.lintOpenWithin(f)
 	p.lintEarlyWithin(f)
 	p.lintSeconds(f)
-	for _, v := range negatable(f) {
-		p.lintNegations(v)
-	}
 	p.lintScores(f)
 	p.lintOtherwise(f)
 	p.lintBargains(f)

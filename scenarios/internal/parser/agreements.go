@@ -154,7 +154,44 @@ func (p *Parser) lifetime(d *terms.Draft, v syntax.Value) terms.Lifetime {
 			"invalid agreement length %s; expected a duration such as 30d, a date, a duration term, a condition or %q",
 			message.Quote(t), lint.Forever)
 	}
+	p.rejectBareM(v)
 	return terms.Lifetime{For: p.endMoment(v)}
+}
+
+// rejectBareM refuses "6m" as the length of an agreement. In stored text, which nobody can correct, it stays six minutes.
+func (p *Parser) rejectBareM(v syntax.Value) {
+	if err := spelling.BareM(v.Text); err != nil && p.Origin == model.OwnFile && isLength(v.Text) {
+		p.Reject(v, "%v", err)
+	}
+}
+
+// termLength reads a value of a duration term, and keeps it for checkLastingTerms.
+func (p *Parser) termLength(term string, v syntax.Value) terms.Duration {
+	p.lengths = append(p.lengths, writtenLength{term, v})
+	return p.length(v)
+}
+
+// writtenLength is a value of a duration term.
+type writtenLength struct {
+	term  string
+	value syntax.Value
+}
+
+// checkLastingTerms applies rejectBareM to the values of the terms that "lasts" names. Call it when all plans are known.
+func (p *Parser) checkLastingTerms() {
+	isLasting := map[string]bool{}
+	for i := range p.Scenario.Plans {
+		for _, l := range p.Scenario.Plans[i].Draft.Lifetimes() {
+			isLasting[l.Term] = true
+		}
+	}
+	before := len(p.Problems)
+	for _, x := range p.lengths {
+		if isLasting[x.term] {
+			p.rejectBareM(x.value)
+		}
+	}
+	p.wrongValues += len(p.Problems) - before
 }
 
 // verifiers reads the capitals that must confirm a step or a violation.

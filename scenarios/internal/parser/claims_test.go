@@ -172,8 +172,6 @@ func TestNamesOfTheFileWinOverForms(t *testing.T) {
 func TestLinesThatDoLessThanTheySay(t *testing.T) {
 	for _, c := range []struct{ place, doubtful, plain, want string }{
 		{"{at: 1d, amend: truce, set: {X: 8d}, by: isle}", "window", "pause", "cannot change the procedure"},
-		{"expect: [{consented: X, to: aid, not: true}]", "[north, south]", "north", "not all of"},
-		{"more: {requires: {bound: X, to: aid, not: true}}", "[north, south]", "north", "not all of"},
 		{"expect: [{plan: aid, is: X, within: 2d}]", "open", "adopted", "has no effect"},
 		{"{when: {plan: aid, is: open, within: 2d, not: X}, crash: un}", "false", "true", "has no effect"},
 	} {

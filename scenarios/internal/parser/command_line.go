@@ -152,6 +152,7 @@ func (w *Words) Move(source, capital, text string) (m terms.Move, err error) {
 		p.checkMapping(v, "a move with "+message.Quote(verb), slices.Concat([]string{verb, "saying"}, syntax.VerbKeys[verb]))
 		m = *p.move(terms.Verb(verb), v)
 		m.Capital = capital
+		p.checkLastingTerms()
 		if what := v.At(verb); (m.Verb == terms.VerbLeave || m.Verb == terms.VerbReturn) && namesCapitals(what) && what.Text != capital {
 			p.Reject(what, "cannot make this move on behalf of another capital; use {%s: true}", verb)
 		}
@@ -190,6 +191,7 @@ func (w *Words) WrongValue(capital, text string) (m terms.Move, ok bool) {
 		}
 		p.checkMapping(v, "a move with "+verb, slices.Concat([]string{verb, "saying"}, syntax.VerbKeys[verb]))
 		read := p.move(terms.Verb(verb), v)
+		p.checkLastingTerms()
 		m = terms.Move{Capital: capital, Verb: read.Verb, Plan: read.Plan, Term: read.Term, Text: read.Text}
 		ok = p.wrongValues > 0 && p.wrongValues == len(p.Problems)+len(p.Guesses)
 	})

@@ -70,7 +70,8 @@ func (p *Parser) term(id string, v syntax.Value) terms.Term {
 	case t.Kind == terms.KindQuantity:
 		t.Min, t.Max = p.quantities(&t, x)
 	case t.Kind == terms.KindDuration && !isAny:
-		if t.Durations = distinct(p, x.AsItems(), p.length); len(t.Durations) == 0 {
+		read := func(item syntax.Value) terms.Duration { return p.termLength(t.ID, item) }
+		if t.Durations = distinct(p, x.AsItems(), read); len(t.Durations) == 0 {
 			p.Reject(x, `expected at least one duration, or "duration: %s"`, spelling.AnyValue)
 		}
 		p.warnOfEqualLengths(&t, x)
@@ -242,7 +243,7 @@ func (p *Parser) valueOfKind(t *terms.Term, v syntax.Value) terms.Value {
 	case terms.KindQuantity:
 		return terms.Quantity(p.Amount(t, v))
 	case terms.KindDuration:
-		return terms.Span(p.length(v))
+		return terms.Span(p.termLength(t.ID, v))
 	case terms.KindSet:
 		return terms.Set(p.capitalList(v)...)
 	}

@@ -88,7 +88,7 @@ func rewritten(file []byte, r *sim.Report, scope Scope) (string, error) {
 }
 
 // moves returns the moves of a scope, in the order in which they were made. Those that were refused
-// or never recorded count, too, except those with a wrong value, which no script can have.
+// or never recorded count, too, except the unsent moves of programs, which no script can have.
 func moves(r *sim.Report, scope Scope) []*sim.Played {
 	var all []*sim.Played
 	instants := map[terms.Instant]bool{}

@@ -13,6 +13,7 @@ import (
 	"github.com/parley-sim/parley/node/api"
 	"github.com/parley-sim/parley/node/support/child"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/text"
@@ -35,6 +36,14 @@ func lacksLength(s *connect.Session, m *terms.Move) bool {
 }
 
 func lengthOf(m *terms.Move) terms.Moment { return terms.Moment{After: m.For, At: m.Until} }
+
+// asFlag writes a length or a date so that --for accepts it.
+func asFlag(length terms.Moment) string {
+	if length.At != 0 {
+		return length.String()
+	}
+	return scenarios.WriteValue(terms.Span(length.After))
+}
 
 // lengthsAsked returns the moves that have opened or changed the request which m answers at the end of a record.
 func lengthsAsked(record []terms.Entry, m *terms.Move) (requests []*terms.Move) {
@@ -82,7 +91,7 @@ func confirmLength(ctx context.Context, e *console.Env, c *cli.Context, s *conne
 		return false, nil
 	}
 	last := requests[len(requests)-1]
-	question := fmt.Sprintf("Use --for %s to skip this prompt.\nAgree to the latest request as %s?", lengthOf(last), who)
+	question := fmt.Sprintf("Use --for %s to skip this prompt.\nAgree to the latest request as %s?", asFlag(lengthOf(last)), who)
 	if err := askToSend(e, c, "Requested extensions:\n"+requestsText(s, requests), question); err != nil {
 		return true, err
 	}
@@ -122,7 +131,7 @@ func chooseLength(ctx context.Context, c *cli.Context, s *connect.Session, own *
 		}
 	case len(requests) > 1:
 		return refuse("the requests differ:\n%s%s. To agree to the latest request, use --for %s",
-			requestsText(s, requests), addFor, child.Quote(length.String()))
+			requestsText(s, requests), addFor, child.Quote(asFlag(length)))
 	case view.isLate:
 		return refuse("its node answered late, and may have received this request after the command began:\n%s%s", requestsText(s, requests), addFor)
 	}

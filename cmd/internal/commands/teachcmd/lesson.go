@@ -37,7 +37,7 @@ func LessonCommand(e *console.Env) *cli.Command {
 				"or a set such as 3,P1-P7; can be repeated. For a custom exercise, " +
 				"pass its directory (once per version) to grade against your own copy"},
 			&cli.IntFlag{Name: "students-at", DefaultText: "1, if unambiguous", Usage: "report: the students' directories are " +
-				"at level `N`: 1 for DIR/ana, 2 for DIR/section/ana"},
+				"at level `N`: 0 for DIR itself, 1 for DIR/ana, 2 for DIR/section/ana"},
 			&cli.StringFlag{Name: "junit", Usage: "report: write JUnit XML to file `F`"},
 			&cli.StringFlag{Name: "csv", Usage: "report: write the grades as CSV to file `F`"},
 		),

@@ -136,10 +136,9 @@ func (l *lessonCall) reportClass(dirs []string) error {
 	if len(dirs) == 0 {
 		return console.Usagef("lesson report: missing directory or zip file of submissions")
 	}
-	level := l.c.Int("students-at")
-	if l.c.IsSet("students-at") && level < 1 {
-		return console.Usagef("lesson report: --students-at must be at least 1 (got %d); "+
-			"use 1 for class/ana, or 2 for class/section/ana", level)
+	var level *int
+	if l.c.IsSet("students-at") {
+		level = new(l.c.Int("students-at"))
 	}
 	junit, table := l.c.String("junit"), l.c.String("csv")
 	read := slices.Concat(dirs, l.c.StringSlice("exercise"))

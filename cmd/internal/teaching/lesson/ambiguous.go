@@ -23,23 +23,49 @@ func (k *marker) checkOwners(r roster) error {
 	byOwner := k.rowsByOwner()
 	for _, owner := range slices.Sorted(maps.Keys(byOwner)) {
 		rows := byOwner[owner]
-		reason := cmp.Or(r.siblingCopies(rows), twoTypedNames(rows))
-		if reason == "" || k.StudentsAt > 0 && !k.wrapsZip[owner] {
+		var reason string
+		if k.StudentsAt == nil && !slices.ContainsFunc(rows, func(g *Summary) bool { return g.isSaved }) {
+			reason = r.unplacedExercise(rows)
+		} else if k.StudentsAt == nil {
+			reason = cmp.Or(r.unplacedExercise(rows), r.siblingCopies(rows), twoTypedNames(rows))
+		} else if k.wrapsZip[owner] {
+			reason = cmp.Or(r.siblingCopies(rows), twoTypedNames(rows))
+		}
+		if reason == "" {
 			continue
 		}
 		top, level := rows[0].top, 1
 		if k.wrapsZip[absolute(top)] {
 			level++
 		}
-		if k.StudentsAt > 0 || r.alone[top] != "" {
-			const advice = "If these are different students, use --students-at %d. " +
-				"If they are one student, put the work into a directory such as class/ana, and grade class with --students-at 1"
-			return ambiguity(reason, fmt.Sprintf(advice, k.StudentsAt+level))
+		if k.StudentsAt != nil || r.alone[top] != "" {
+			const advice = "If these are different students, use --students-at %d. If they are one student, use --students-at 0"
+			return ambiguity(reason, fmt.Sprintf(advice, k.level()+level))
 		}
-		const advice = "If %s is one student, use --students-at %d. If it has several, give the level of their directories, such as --students-at %d"
-		return ambiguity(reason, fmt.Sprintf(advice, text.OneLine(filepath.Base(owner)), level, level+1))
+		const advice = "If %s is one student, use --students-at %d. If it has several, give the level of their directories, such as --students-at %d. " +
+			"If all of %s is one student's work, use --students-at %d"
+		return ambiguity(reason, fmt.Sprintf(advice, text.OneLine(filepath.Base(owner)), level, level+1, text.OneLine(top), level-1))
 	}
 	return nil
+}
+
+// unplacedExercise names an exercise whose directory could be that of a student in a section, or returns "".
+func (r roster) unplacedExercise(rows []*Summary) string {
+	for _, g := range rows {
+		if g.ID == "" || g.isSaved || r.alone[g.top] != "" {
+			continue
+		}
+		file := absolute(g.Folder)
+		for dir := childTowards(absolute(g.top), file); dir != "" && !r.isExercise[dir]; {
+			child := childTowards(dir, file)
+			isWrapped := nameOf(child) == nameOf(dir) // as in ana.zip/ana
+			if !isWrapped && !isNamedFor(child, r.lessons...) {
+				return fmt.Sprintf("in %s, the name %s can be a student's or an exercise's", g.Folder, nameOf(child))
+			}
+			dir = child
+		}
+	}
+	return ""
 }
 
 // siblingCopies names two copies of an exercise that are in sibling directories, or returns "".
@@ -104,7 +130,7 @@ func (k *marker) joinLooseFiles() error {
 			for _, g := range rows {
 				g.owner = rows[0].owner
 			}
-		} else if k.StudentsAt == 0 {
+		} else if k.StudentsAt == nil {
 			level := 1
 			if k.wrapsZip[absolute(rows[0].top)] {
 				level++

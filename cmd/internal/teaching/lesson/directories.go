@@ -21,7 +21,7 @@ var errHidden = errors.New("a hidden file or directory is not taken for a studen
 func (k *marker) gradePath(top string) {
 	info, err := os.Stat(top)
 	switch {
-	case err == nil && k.StudentsAt == 0 && isFromPlatform(top):
+	case err == nil && k.level() == 0 && isFromPlatform(top):
 		k.addFromDisk(top)
 	case err == nil && info.IsDir():
 		k.gradeDir(top)
@@ -46,7 +46,7 @@ func (k *marker) gradeFile(top string) {
 func (k *marker) gradeDir(top string) {
 	hasDownload := false
 	divert := func(file string, level int) bool {
-		isSent := level > 0 && level <= cmp.Or(k.StudentsAt, classLevels) && isFromPlatform(file)
+		isSent := level > 0 && level <= cmp.Or(k.level(), classLevels) && isFromPlatform(file)
 		if isSent {
 			k.addFromDisk(file)
 			hasDownload = true
@@ -124,7 +124,7 @@ func (k *marker) gradeZip(top string, zip entry) {
 	entries = leavesOf(b.expand(entries[1:], isSent)) // the first is the zip itself, whose name is no student's
 	if dir := soleDir(zip, entries); dir != "" && absolute(zip.path) == absolute(top) {
 		k.wrapsZip[absolute(dir)] = true
-		if k.StudentsAt == 0 {
+		if k.StudentsAt == nil {
 			top = dir
 		}
 	}

@@ -33,11 +33,14 @@ type Marking struct {
 	// temporary folder.
 	Programs bool
 
-	// StudentsAt is the level of the students' directories below each path: 1 for class/ana, and 2 for
-	// class/section/ana. A zip counts as a directory. With 0, each entry of a class's directory is one student,
-	// a zip's sole top directory is skipped, and an entry that could be several students is an error.
-	StudentsAt int
+	// StudentsAt is the level of the students' directories below each path: 0 for the path itself, 1 for class/ana,
+	// and 2 for class/section/ana. A zip counts as a directory. With nil, each entry of a class's directory is one
+	// student, a zip's sole top directory is skipped, and an entry that could be several students is an error.
+	StudentsAt *int
 }
+
+// level returns StudentsAt, or 0 without it.
+func (m Marking) level() int { return *cmp.Or(m.StudentsAt, new(0)) }
 
 // marker is one call of [Marking.GradeAll].
 type marker struct {
@@ -60,8 +63,8 @@ type marker struct {
 // and so has each hand-in that cannot be read. The error is that of the context, or says that StudentsAt is negative
 // or that the layout leaves open whose work something is.
 func (m Marking) GradeAll(ctx context.Context, paths []string) ([]Summary, error) {
-	if m.StudentsAt < 0 {
-		return nil, inputf("the students' level must not be negative (got %d)", m.StudentsAt)
+	if m.level() < 0 {
+		return nil, inputf("--students-at must not be negative (got %d); use 0 for one student, 1 for class/ana, or 2 for class/section/ana", m.level())
 	}
 	k := &marker{Marking: m, ctx: ctx, sent: map[sender][]entry{}, where: map[sender]string{}, wrapsZip: map[string]bool{}}
 	defer func() {
@@ -79,7 +82,7 @@ func (m Marking) GradeAll(ctx context.Context, paths []string) ([]Summary, error
 	k.gradeSenders()
 	tellNamesakesApart(k.all)
 	noteCopies(k.all[:outside])
-	if k.StudentsAt > 0 { // otherwise a student's own copy could be taken for a classmate's
+	if k.StudentsAt != nil { // otherwise a student's own copy could be taken for a classmate's
 		noteSameWork(k.all[:outside])
 	}
 	noteSameWork(k.all[outside:])

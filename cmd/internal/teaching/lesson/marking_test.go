@@ -118,9 +118,19 @@ func mark(t testing.TB, path string, originals ...*exercises.Lesson) []lesson.Su
 	return markAt(t, path, 0, originals...)
 }
 
+// namedDir is the level for --students-at 0, since the level 0 of these tests stands for no flag.
+const namedDir = -1
+
+func flagFor(level int) *int {
+	if level == 0 {
+		return nil
+	}
+	return new(max(0, level))
+}
+
 func markAt(t testing.TB, path string, level int, originals ...*exercises.Lesson) []lesson.Summary {
 	player := func(*exercises.Lesson) lesson.Player { return quickPlayer{} }
-	marking := lesson.Marking{Originals: originals, Player: player, StudentsAt: level}
+	marking := lesson.Marking{Originals: originals, Player: player, StudentsAt: flagFor(level)}
 	return must(marking.GradeAll(t.Context(), []string{path}))
 }
 

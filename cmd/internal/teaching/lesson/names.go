@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -13,19 +14,18 @@ import (
 // This file tells the names of exercises' directories from those of students, and namesakes from each other.
 
 var (
-	// namedForWork matches the name of a folder such as lesson-1, exercise 3 or hw2. hw12 can be a login.
-	namedForWork = regexp.MustCompile(`(?i)^(lesson|exercise)([^\pL]|$)|^(hw\d?|(homework|week|assignment)\d{0,2})([ ._-]|$)`)
-
-	// numberedWork matches a name such as ex3 or 03, which can also be a login. The group is its number.
-	numberedWork = regexp.MustCompile(`(?i)^(?:ex|lab|task|problem)?[ ._-]?0*(\d+)$`)
+	numberedLesson = regexp.MustCompile(`^lesson-\d+$`)
+	againEnding    = regexp.MustCompile(`\.\d+$`)
 )
 
-// isNamedFor reports whether a directory or zip is named after the exercise in it, and so not after a student.
-func isNamedFor(dir string, l *exercises.Lesson) bool {
-	name := filepath.Base(withoutZips(dir))
-	m := numberedWork.FindStringSubmatch(name)
-	return name == l.ID || namedForWork.MatchString(name) || m != nil && m[1] == strconv.Itoa(l.Number)
+// isNamedFor reports whether a directory or zip is called lesson-N, or has the default name of an exercise, also after --again.
+func isNamedFor(dir string, lessons ...*exercises.Lesson) bool {
+	name := againEnding.ReplaceAllString(nameOf(dir), "")
+	return numberedLesson.MatchString(name) || slices.ContainsFunc(lessons, func(l *exercises.Lesson) bool { return name == l.Folder() })
 }
+
+// nameOf returns the name of a directory, or of a zip without its ending.
+func nameOf(dir string) string { return filepath.Base(withoutZips(dir)) }
 
 // DirFor returns where the student should start another exercise, so that a report finds it under her name:
 // inside this folder if it can be named after her, and otherwise beside it.

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/parley-sim/parley/scenarios/exercises"
 )
 
 // This file gives each hand-in outside of downloads to a student. Its owner is the absolute path of that student's
@@ -13,21 +15,25 @@ import (
 
 // roster knows where the students' directories are.
 type roster struct {
-	level      int               // see Marking.StudentsAt
-	isExercise map[string]bool   // by absolute path
-	alone      map[string]string // the owner of each named path that has the work of only one student
+	level      *int                // see Marking.StudentsAt
+	isExercise map[string]bool     // by absolute path
+	alone      map[string]string   // the owner of each named path that has the work of only one student
+	lessons    []*exercises.Lesson // all that were handed in
 }
 
-func rosterOf(all []Summary, level int) roster {
-	r := roster{level, map[string]bool{}, map[string]string{}}
+func rosterOf(all []Summary, level *int) roster {
+	r := roster{level: level, isExercise: map[string]bool{}, alone: map[string]string{}}
 	byTop := map[string][]Summary{}
 	for _, g := range all {
 		if g.ID != "" {
 			byTop[g.top] = append(byTop[g.top], g)
 			r.isExercise[absolute(g.Folder)] = !g.isSaved
+			if !slices.ContainsFunc(r.lessons, func(l *exercises.Lesson) bool { return l.ID == g.ID }) {
+				r.lessons = append(r.lessons, g.exercise)
+			}
 		}
 	}
-	if level == 0 {
+	if level == nil {
 		for top, work := range byTop {
 			r.alone[top] = r.soleOwner(absolute(top), work)
 		}
@@ -38,20 +44,19 @@ func rosterOf(all []Summary, level int) roster {
 // soleOwner returns the student's directory if a named path is an exercise, or has only directories that are named
 // after their exercises. For a class, it returns "".
 func (r roster) soleOwner(top string, work []Summary) string {
-	at := slices.IndexFunc(work, func(g Summary) bool { return !g.isSaved })
-	if at < 0 {
+	if !slices.ContainsFunc(work, func(g Summary) bool { return !g.isSaved }) {
 		return ""
 	}
 	owner := beforeRenaming(top, r.isExercise)
-	for isNamedFor(owner, work[at].exercise) && owner != filepath.Dir(owner) {
+	for isNamedFor(owner, r.lessons...) && owner != filepath.Dir(owner) {
 		owner = filepath.Dir(owner)
 	}
-	name := filepath.Base(withoutZips(owner))
+	name := nameOf(owner)
 	for _, g := range work {
 		file := absolute(g.Folder)
 		for dir := top; !r.isExercise[dir] && dir != file; {
 			dir = cmp.Or(childTowards(dir, file), file)
-			isHers := isNamedFor(beforeRenaming(dir, r.isExercise), g.exercise)
+			isHers := isNamedFor(dir, r.lessons...)
 			if g.isSaved && dir == file {
 				isHers = couldBe(g.Student, name) || couldBe(name, g.Student)
 			}
@@ -66,11 +71,11 @@ func (r roster) soleOwner(top string, work []Summary) string {
 // ownerOf returns the owner of a path below one that the teacher has named.
 func (r roster) ownerOf(top, file string) string {
 	owner, file := absolute(top), absolute(file)
-	if r.level == 0 {
+	if r.level == nil {
 		entry := cmp.Or(childTowards(owner, file), owner)
 		return cmp.Or(r.alone[top], beforeRenaming(entry, r.isExercise))
 	}
-	for i := 0; i < r.level && owner != file; i++ {
+	for i := 0; i < *r.level && owner != file; i++ {
 		owner = cmp.Or(childTowards(owner, file), file)
 	}
 	return owner
@@ -99,13 +104,13 @@ func (k *marker) nameOwner(g *Summary) {
 	if g.isLooseFile() {
 		return
 	}
-	g.Student = filepath.Base(withoutZips(g.owner))
+	g.Student = nameOf(g.owner)
 	if !couldBe(g.Student, g.typedName) { // the directory ana can be Ana Li's
 		g.noteOtherName(g.Student)
 	}
-	if len(levelsBelow(g.top, g.Folder)) < k.StudentsAt {
+	if len(levelsBelow(g.top, g.Folder)) < k.level() {
 		g.note(fmt.Sprintf("check whose work %s is: it is above the level that --students-at names", g.Folder))
-	} else if g.Student == g.ID || namedForWork.MatchString(g.Student) {
+	} else if g.Student == g.ID || isNamedFor(g.owner, g.exercise) {
 		g.note(fmt.Sprintf("check whose work %s is: the directory at the students' level is %s", g.Folder, g.Student))
 	}
 }
@@ -122,13 +127,13 @@ func isHandInName(name string) bool {
 
 // nameOfUngraded returns the student of something that cannot be read, or "" if that is not known.
 func (k *marker) nameOfUngraded(g *Summary, isLooseFile bool) string {
-	level, name := len(levelsBelow(g.top, g.Folder)), filepath.Base(withoutZips(g.owner))
+	level, name := len(levelsBelow(g.top, g.Folder)), nameOf(g.owner)
 	switch {
-	case level < max(1, k.StudentsAt) || isHiddenName(name):
+	case level < max(1, k.level()) || isHiddenName(name):
 		return ""
 	case !isLooseFile:
 		return name
-	case k.StudentsAt == 0:
+	case k.StudentsAt == nil:
 		return ""
 	}
 	name = strings.TrimSuffix(filepath.Base(g.Folder), filepath.Ext(g.Folder))

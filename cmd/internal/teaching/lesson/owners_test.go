@@ -39,12 +39,12 @@ func randomPupil(random *rand.Rand, dir, name string, number int) (p pupil, sent
 		p.total++
 		return p, work.named("lesson-1/").and(files{"puzzles.json": puzzle}).named(p.home + "/"), false
 	case 2:
-		return p, untouched.named("raft/").and(work.named("raft.1/")).named(p.home + "/"), false
+		return p, untouched.named(l.Folder() + "/").and(work.named(l.Folder() + ".1/")).named(p.home + "/"), false
 	case 3:
 		return p, untouched.named("draft/").and(work.named("final/")).named(p.home + "/"), true
 	case 4:
 		p.home += ".zip"
-		return p, files{p.home: work.named("mine/").zipped()}, false
+		return p, files{p.home: work.named([]string{"", name + "/", "lesson-1/"}[random.IntN(3)]).zipped()}, false
 	case 5:
 		p.home = path.Join(dir, fmt.Sprintf("%s_%d_assignsubmission_file", name, number))
 		return p, work.named(p.home + "/"), false
@@ -55,7 +55,7 @@ func randomPupil(random *rand.Rand, dir, name string, number int) (p pupil, sent
 
 func tryMarking(t testing.TB, level int, paths ...string) ([]lesson.Summary, error) {
 	player := func(*exercises.Lesson) lesson.Player { return quickPlayer{} }
-	return lesson.Marking{Player: player, StudentsAt: level}.GradeAll(t.Context(), paths)
+	return lesson.Marking{Player: player, StudentsAt: flagFor(level)}.GradeAll(t.Context(), paths)
 }
 
 // Either each student has rows of her own, with her own points, or the report refuses and names the level that gives them.
@@ -127,18 +127,45 @@ func wantOwnRows(t *testing.T, seed uint64, root string, pupils []pupil, all []l
 func TestOneStudentAlone(t *testing.T) {
 	l, work, _ := quickExercise()
 	other := solved(must(lesson.Find("1"))).and(files{"answers.yaml": ""})
-	two := work.named("lesson-1/").and(other.named("week2/")).and(files{"p.json": firstPuzzle("Ana Li", "p-elect.9.t2n7", "")})
+	two := work.named("lesson-1/").and(other.named("lesson-2/")).and(files{"p.json": firstPuzzle("Ana Li", "p-elect.9.t2n7", "")})
 	for top, class := range map[string]files{
 		"ana":            two.named("ana/"),
 		"a/ana":          work.and(other.named("more/")).named("a/ana/"),
-		"b/ana":          work.named(l.ID + "/").and(work.named(l.ID + ".1/")).and(other.named("ex1/")).named("b/ana/"),
-		"ana/hw1":        work.named("ana/hw1/"),
+		"b/ana":          work.named(l.Folder() + "/").and(work.named(l.Folder() + ".1/")).and(other.named("lesson-1/")).named("b/ana/"),
+		"ana/lesson-1":   work.named("ana/lesson-1/"),
 		"ana.zip":        {"ana.zip": work.named("lesson-1/").zipped()},
 		"a/ana.zip":      {"a/ana.zip": two.zipped()},
 		"submission.zip": {"submission.zip": two.named("ana/").zipped()},
 	} {
 		if got := studentsOf(mark(t, filepath.Join(class.write(t), top))); got != "ana" {
 			t.Errorf("%s: got the students %q", top, got)
+		}
+	}
+	odd := work.named("hw2/").and(other.named("week3/final/"))
+	for top, class := range map[string]files{"ana": odd.named("ana/"), "ana.zip": {"ana.zip": odd.named("sent/").zipped()}} {
+		if got := studentsOf(markAt(t, filepath.Join(class.write(t), top), namedDir)); got != "ana" {
+			t.Errorf("%s at level 0: got the students %q", top, got)
+		}
+	}
+}
+
+// Whatever exercises its students have, a section is never graded as one student.
+func TestASectionIsNoStudent(t *testing.T) {
+	_, work, _ := quickExercise()
+	exercises := []files{work, solved(must(lesson.Find("1"))).and(files{"answers.yaml": ""})}
+	for _, seed := range depth.Seeds[uint64](20) {
+		random := rand.New(rand.NewPCG(seed, 4))
+		class, students := files{}, []string{"ana", "hw2"}[:1+random.IntN(2)]
+		for i, name := range students {
+			dir := "monday/" + name + []string{"/", "/lesson-1/", "/week3/"}[random.IntN(3)]
+			class = class.and(exercises[i].named(dir))
+		}
+		top := class.write(t)
+		if all, err := tryMarking(t, 0, top); all != nil || !strings.Contains(fmt.Sprint(err), "--students-at 2") {
+			t.Errorf("seed %d: got the students %q and the error %v", seed, studentsOf(all), err)
+		}
+		if got := studentsOf(markAt(t, top, 2)); got != strings.Join(students, " ") {
+			t.Errorf("seed %d: got the students %q", seed, got)
 		}
 	}
 }

@@ -22,7 +22,7 @@ var teachersFile = regexp.MustCompile(`(?i)\.(csv|tsv|xlsx?|ods|xml)$|^(readme|n
 func (k *marker) addStrays(top string, rest []entry) (found bool) {
 	for _, e := range rest {
 		level := len(levelsBelow(top, e.path))
-		isTeachers := level <= max(1, k.StudentsAt) && e.isFile() && teachersFile.MatchString(path.Base(e.path))
+		isTeachers := level <= max(1, k.level()) && e.isFile() && teachersFile.MatchString(path.Base(e.path))
 		if level == 0 || isInHiddenEntry(top, e.path) {
 			continue
 		}

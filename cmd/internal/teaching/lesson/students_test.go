@@ -137,16 +137,13 @@ func TestStudentsOfLayouts(t *testing.T) {
 	l, passes, _ := quickExercise()
 	work := passes.and(files{"answers.yaml": "outcome:"})
 	for _, want := range []map[string]string{
-		{"one/hw1": "one", "one/hw1.1": "one", "two/hw1": "two", "two/hw1.1": "two"},
-		{"one/mine": "one", "one/mine.1": "one", "one/mine.2": "one", "two/mine": "two"},
+		{"one/lesson-1": "one", "one/lesson-1.1": "one", "one/lesson-1.2": "one", "two/" + l.Folder(): "two"},
 		{"one/lesson-01": "one", "one/lesson-01/lesson-18": "one"},
 		{"ana": "ana", "ana.1": "ana", "ana.1/lesson-02": "ana", "ben": "ben"},
 		{"smith": "smith", "smith.7": "smith.7", "team.1": "team.1", "team.2": "team.2"},
-		{"ana/a/b/c/d": "ana", "ben/.old/mine": "ben"},
-		{"07/lesson-1": "07", "08/raft/lesson-1": "08"},
+		{"07/lesson-1": "07", "hw1": "hw1", "hw2": "hw2"},
 		{"ab12/lesson-1": "ab12", "hw12/lesson-1": "hw12", "week7/lesson-1": "week7"},
 		{"hw12/lesson-1": "hw12", "hw34/lesson-1": "hw34"},
-		{"hw12/raft": "hw12", "HW3/raft": "HW3"},
 	} {
 		class, got := files{}, map[string]string{}
 		for dir := range want {
@@ -203,8 +200,8 @@ func TestUnusualHandIns(t *testing.T) {
 		"work at the level": {in("a/ana", "ben/lesson-1"), 2, "ana lesson-1", 0, filepath.Join("ben", "lesson-1")},
 		"a login at it":     {in("a/hw12"), 2, "hw12", 0, ""},
 		"no extension":      {ana.and(files{"kim": work.zipped()}), 1, "ana kim", 2, "ends in .zip"},
-		"empty beside work": {in("a/ana").and(files{"a/kim/.DS_Store": ""}), 0, "a", 0, "no work found in kim"},
-		"a deep zip":        {files{"jon/sent/work.zip": in("lesson-1").zipped()}.and(ana), 0, "ana jon", 0, ""},
+		"empty beside work": {in("a/ana").and(files{"a/kim/.DS_Store": ""}), 1, "a", 0, "no work found in kim"},
+		"a deep zip":        {files{"jon/sent/work.zip": in("lesson-1").zipped()}.and(ana), 1, "ana jon", 0, ""},
 		"a login's zip":     {files{"hw12.zip": in("lesson-1").zipped()}.and(ana), 0, "ana hw12", 0, ""},
 		"a hidden student":  {in("ana", ".ben"), 0, "ana", 2, "hidden"},
 		"a loose archive":   {ana.and(files{"kim.tar.gz": "?"}), 1, "ana kim", 2, "kim.tar.gz"},
@@ -302,7 +299,7 @@ func TestAmbiguousLayoutsNameTheLevelThatWorks(t *testing.T) {
 	}{
 		{two("ana/draft", "ana/final"), "", 0, 1, "ana"},
 		{two("a/ana/hw1", "a/ben/hw1"), "", 0, 2, "ana ben"},
-		{two("hw1", "hw2"), "", 0, 1, "hw1 hw2"},
+		{work.named("ana/hw1/"), "", 0, 1, "ana"},
 		{files{"a/1.json": by("Ana"), "a/2.json": firstPuzzle("Ben", "p-elect.9.t2n7", "")}, "", 0, 2, "Ana Ben"},
 		{files{"a/ana/1.json": by(""), "a/ben/1.json": by("")}, "", 0, 2, "ana ben"},
 		{files{"1.json": by("Al"), "2.json": by("Al")}, "", 0, 1, "Al (1.json) Al (2.json)"},
