@@ -1,8 +1,11 @@
 package scenarios
 
 import (
+	"slices"
+
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/internal/parser"
+	"github.com/parley-sim/parley/scenarios/internal/spelling"
 	"github.com/parley-sim/parley/scenarios/model"
 )
 
@@ -43,6 +46,15 @@ func (w *Words) Value(source, term, text string) (found terms.Value, err error) 
 // Lasts reads how long an agreement lasts, as the key "lasts" of a plan says it, and puts that into the draft.
 func (w *Words) Lasts(source, text string, d *terms.Draft) error {
 	return w.reader().Lasts(source, text, d)
+}
+
+// CheckLasting returns an error if a term says how long the agreement of a draft lasts, and a text is its value with a bare "m".
+// [Words.Value] accepts that, because Parley itself prints minutes so.
+func CheckLasting(d *terms.Draft, term, text string) error {
+	if !slices.ContainsFunc(d.Lifetimes(), func(l terms.Lifetime) bool { return l.Term == term }) {
+		return nil
+	}
+	return spelling.BareM(text)
 }
 
 // Time reads a point in time, as the key "at" of a step says it: "2d12h", "day 3 12:00" or a date.

@@ -95,12 +95,12 @@ expect: [{%s}]
 `
 	const inForce, step = "plan: truce, is: in-force", "steps: {pullback: {by: north, within: 45d}}"
 	for _, c := range []struct{ plan, expect, rest, event string }{
-		{"collapses_after: 1, " + step, inForce, "", "the deadline for obligation pullback"},
+		{"collapses_after: 1, " + step, inForce, "", ""}, // it is unknown, and says so itself
 		{"collapses_after: 1, " + step, inForce, "horizon: 10d", "the deadline for obligation pullback"},
 		{"collapses_after: 1, " + step, inForce + ", at: 20d", "", ""},
 		{"collapses_after: 2, " + step, inForce, "", ""},
 		{"collapses_after: 1, " + step, "plan: truce, is: adopted", "", ""},
-		{step, "step: pullback, is: due", "", "the deadline for obligation pullback"},
+		{step, "step: pullback, is: due", "horizon: 30d", "the deadline for obligation pullback"},
 		{"starts: 45d", "plan: truce, is: awaiting", "", "truce can enter into force"},
 		{"lasts: 45d", inForce, "", "truce expires"},
 		{"lasts: 45d", inForce, "horizon: 10d", ""},

@@ -329,6 +329,11 @@ func (in *input) valueOf(s *model.Scenario, t *terms.Term, item string) (terms.V
 	if !isSetting { // with the file, an error advises declaring the value under "terms"
 		words.File = func() []byte { return []byte(in.file) }
 	}
+	for i := range s.Plans { // a results file keeps its reading
+		if err := scenarios.CheckLasting(&s.Plans[i].Draft, t.ID, item); err != nil && !isSetting && s.Origin == model.OwnFile {
+			return terms.Value{}, err
+		}
+	}
 	value, err := words.Value("", t.ID, item)
 	if err != nil && isSetting && t.ID == procedureKey {
 		err = fmt.Errorf("%w\n%s", err, procedureHint)

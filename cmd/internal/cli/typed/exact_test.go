@@ -124,3 +124,20 @@ func TestFreeTextIsRecordedAsTypedOrRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestAFlagGivesNoAgreementABareM(t *testing.T) {
+	for _, declared := range []string{"", "terms: {length: {duration: any}}\n"} {
+		known := clusterOn([]byte("format: 2\ncapitals: [a, b]\n" + declared + "plans: {truce: {terms: {length: 9d}, lasts: length}}"))
+		for _, unit := range []string{"m", "min", "mo"} {
+			_, amended := moveOf(known, "amend truce --set length=6"+unit)
+			_, extended := moveOf(known, "extend truce --for 6"+unit)
+			line := must(read(known, []string{"propose", "peace", "--lasts", "length", "--set", "length=6" + unit}))
+			_, proposed := line.Draft(scenarios.NewWords(known.Charter, nil), terms.Draft{})
+			for i, err := range []error{amended, extended, proposed} {
+				if (err != nil) != (unit == "m") || err != nil && !strings.Contains(err.Error(), "6mo for months") {
+					t.Errorf("move %d with 6%s and %q: got the error %v", i, unit, declared, err)
+				}
+			}
+		}
+	}
+}

@@ -259,7 +259,7 @@ func TestSameWorkOfTwoStudents(t *testing.T) {
 func TestZipsWithoutAPlatform(t *testing.T) {
 	l := exercise(exercises.Template())
 	work := solved(l)
-	class := files{"ana.zip": work.zipped(), "ben.zip": work.named("homework/mine/").zipped(), "cy/lesson-1.zip": work.named("x/").zipped(),
+	class := files{"ana.zip": work.zipped(), "ben.zip": work.named("ben/lesson-1/").zipped(), "cy/lesson-1.zip": work.named("lesson-1/").zipped(),
 		"dora_2026_11_30.json": saved(l, "dora", rightAnswer)}.and(work.named("eve/"))
 	want := []string{"ana | 10 ✓", "ben | 10 ✓", "cy | 10 ✓", "dora | 10 ✓", "eve | 10 ✓"}
 	for _, path := range []string{class.write(t), filepath.Join(files{"class.zip": class.zipped()}.write(t), "class.zip")} {

@@ -2,6 +2,7 @@ plans:
   peace:
     title: Draft #2 of the truce # warning: # starts a comment, so title is read as "Draft"
     terms: {truce: true, force: un, troops: 1000, length: 14d, guards: [london]}
+    lasts: length
     starts: 6m # warning: "m" means minutes … use 6min if that is intended, or 6mo for months
     notice: 90min
 about: >
