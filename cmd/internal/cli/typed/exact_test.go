@@ -14,6 +14,7 @@ import (
 	"github.com/parley-sim/parley/cmd/internal/cluster/agenda"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
 
@@ -132,7 +133,7 @@ func TestAFlagGivesNoAgreementABareM(t *testing.T) {
 			_, amended := moveOf(known, "amend truce --set length=6"+unit)
 			_, extended := moveOf(known, "extend truce --for 6"+unit)
 			line := must(read(known, []string{"propose", "peace", "--lasts", "length", "--set", "length=6" + unit}))
-			_, proposed := line.Draft(scenarios.NewWords(known.Charter, nil), terms.Draft{})
+			_, proposed := line.Draft(scenarios.NewWords(known.Charter, []model.Plan{{ID: "peace"}}), terms.Draft{})
 			for i, err := range []error{amended, extended, proposed} {
 				if (err != nil) != (unit == "m") || err != nil && !strings.Contains(err.Error(), "6mo for months") {
 					t.Errorf("move %d with 6%s and %q: got the error %v", i, unit, declared, err)

@@ -201,7 +201,7 @@ func TestUnusualHandIns(t *testing.T) {
 		"a login at it":     {in("a/hw12"), 2, "hw12", 0, ""},
 		"no extension":      {ana.and(files{"kim": work.zipped()}), 1, "ana kim", 2, "ends in .zip"},
 		"empty beside work": {in("a/ana").and(files{"a/kim/.DS_Store": ""}), 1, "a", 0, "no work found in kim"},
-		"a deep zip":        {files{"jon/sent/work.zip": in("lesson-1").zipped()}.and(ana), 1, "ana jon", 0, ""},
+		"a deep zip":        {files{"jon/sent/work.zip": in("lesson-1").zipped()}.and(ana), 1, "ana jon", 0, "same submission"},
 		"a login's zip":     {files{"hw12.zip": in("lesson-1").zipped()}.and(ana), 0, "ana hw12", 0, ""},
 		"a hidden student":  {in("ana", ".ben"), 0, "ana", 2, "hidden"},
 		"a loose archive":   {ana.and(files{"kim.tar.gz": "?"}), 1, "ana kim", 2, "kim.tar.gz"},
