@@ -124,7 +124,7 @@ var everyExpectation = []string{
 	"plan: truce, version: 2", "plan: truce, stage: 1", "plan: truce, blocked_by: south", "plan: truce, tally: {consent: 2}",
 	"plan: truce, terms: {line: ridge}", "line: ridge, in: truce", "plan: truce, points: {south: '>= 4'}", "plan: truce, no_better_text: true",
 	"consented: south, to: truce", "bound: south, to: truce", "violated: truce, by: north", "step: retreat, is: done",
-	"recorded: veto", "recorded: consent, by: [south, isle], within: 3d", "refused: veto", "pledged: troops, by_at_least: 1",
+	"recorded: veto", "all: [{recorded: consent, by: [south, isle], within: 3d}]", "refused: veto", "pledged: troops, by_at_least: 1",
 	"leader: north", "leader: none", "elections: 1",
 	"plan: truce, outcome: vetoed, node: south", "plan: truce, version: 2, node: isle",
 }
