@@ -118,9 +118,19 @@ func mark(t testing.TB, path string, originals ...*exercises.Lesson) []lesson.Su
 	return markAt(t, path, 0, originals...)
 }
 
+// namedDir is the level for --students-at 0, since the level 0 of these tests stands for no flag.
+const namedDir = -1
+
+func flagFor(level int) *int {
+	if level == 0 {
+		return nil
+	}
+	return new(max(0, level))
+}
+
 func markAt(t testing.TB, path string, level int, originals ...*exercises.Lesson) []lesson.Summary {
 	player := func(*exercises.Lesson) lesson.Player { return quickPlayer{} }
-	marking := lesson.Marking{Originals: originals, Player: player, StudentsAt: level}
+	marking := lesson.Marking{Originals: originals, Player: player, StudentsAt: flagFor(level)}
 	return must(marking.GradeAll(t.Context(), []string{path}))
 }
 
@@ -249,7 +259,7 @@ func TestSameWorkOfTwoStudents(t *testing.T) {
 func TestZipsWithoutAPlatform(t *testing.T) {
 	l := exercise(exercises.Template())
 	work := solved(l)
-	class := files{"ana.zip": work.zipped(), "ben.zip": work.named("homework/mine/").zipped(), "cy/lesson-1.zip": work.named("x/").zipped(),
+	class := files{"ana.zip": work.zipped(), "ben.zip": work.named("ben/lesson-1/").zipped(), "cy/lesson-1.zip": work.named("lesson-1/").zipped(),
 		"dora_2026_11_30.json": saved(l, "dora", rightAnswer)}.and(work.named("eve/"))
 	want := []string{"ana | 10 ✓", "ben | 10 ✓", "cy | 10 ✓", "dora | 10 ✓", "eve | 10 ✓"}
 	for _, path := range []string{class.write(t), filepath.Join(files{"class.zip": class.zipped()}.write(t), "class.zip")} {
