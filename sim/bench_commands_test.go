@@ -96,7 +96,12 @@ func BenchmarkCommands(b *testing.B) {
 	}
 	b.Run("run/library", func(b *testing.B) { benchmarkLibrary(b, program) })
 	b.Run("stress:run/library", func(b *testing.B) { benchmarkStress(b, program) })
-	b.Run("stress/eight", func(b *testing.B) { benchmarkEight(b, program) })
+	b.Run("stress/library", func(b *testing.B) { benchmarkStressOf(b, program, scenarios.All()...) })
+	b.Run("stress/steady-load", func(b *testing.B) { benchmarkStressOf(b, program, "steady-load") })
+	b.Run("stress/eight", func(b *testing.B) {
+		benchmarkStressOf(b, program, "coalition-of-the-willing", "lancaster-house", "minerals-and-backstop",
+			"moscow-red-line", "one-month-truce", "oval-office-rift", "temporary-pause", "washington-august")
+	})
 	b.Run("stress/lopsided", func(b *testing.B) { benchmarkLopsided(b, program) })
 	b.Run("stress-survives/library", func(b *testing.B) { benchmarkSurvives(b, program) })
 	b.Run("streams/stress:run", func(b *testing.B) { benchmarkStressOfStream(b, program) })
@@ -184,7 +189,7 @@ func benchmarkStressOfStream(b *testing.B, program string) {
 // share of the baseline's time on the clock. It needs an idle machine.
 func benchmarkLopsided(b *testing.B, program string) {
 	var now, old cost
-	c := command{"stress", grown.Lopsided()}
+	c := command{"stress --verbose", grown.Lopsided()}
 	for b.Loop() {
 		now.add(c.run(b, program))
 		if baseline := os.Getenv("PARLEY_BASELINE"); baseline != "" {
@@ -200,12 +205,11 @@ func benchmarkLopsided(b *testing.B, program string) {
 	}
 }
 
-// benchmarkEight reports the processor time of stress for the eight scenarios on the talks of 2025.
-func benchmarkEight(b *testing.B, program string) {
+// benchmarkStressOf reports the processor time of stress for some built-in scenarios together.
+func benchmarkStressOf(b *testing.B, program string, ids ...string) {
 	var now, old float64
 	for b.Loop() {
-		for _, id := range []string{"coalition-of-the-willing", "lancaster-house", "minerals-and-backstop",
-			"moscow-red-line", "one-month-truce", "oval-office-rift", "temporary-pause", "washington-august"} {
+		for _, id := range ids {
 			c := command{args: "stress " + id}
 			now += c.run(b, program).seconds
 			if baseline := os.Getenv("PARLEY_BASELINE"); baseline != "" {
@@ -252,7 +256,7 @@ func benchmarkSurvives(b *testing.B, program string) {
 	var ratios []float64
 	for b.Loop() {
 		for _, id := range scenarios.All() {
-			whole := command{args: "stress " + id}.run(b, cmp.Or(os.Getenv("PARLEY_BASELINE"), program))
+			whole := command{args: "stress --verbose " + id}.run(b, cmp.Or(os.Getenv("PARLEY_BASELINE"), program))
 			ratios = append(ratios, whole.seconds/command{args: "stress --survives 6h " + id}.run(b, program).seconds)
 		}
 	}

@@ -1,5 +1,7 @@
 package stress
 
+import "github.com/parley-sim/parley/sim"
+
 // WithoutSavings returns options whose search also plays the runs that savings.go leaves out.
 func WithoutSavings(o Options) Options {
 	o.noSavings = true
@@ -20,3 +22,18 @@ func EffectOf(f *Finding) string { return f.explanation.Effect }
 
 // Shortest returns the shortest fault that changes an outcome, or nil if there is none.
 func (r *Result) Shortest() *Finding { return shortestOf(r.Findings) }
+
+// WithBudget returns options whose plain search has little work to spend.
+func WithBudget(o Options, work int) Options {
+	o.forShortest, o.forOthers = work, work
+	return o
+}
+
+// WithBudgetForOthers is like WithBudget, but the search for the shortest fault has its usual work.
+func WithBudgetForOthers(o Options, work int) Options {
+	o.forOthers = work
+	return o
+}
+
+// RunOf returns the run that shows a finding.
+func RunOf(f *Finding) *sim.Report { return f.run.Report }

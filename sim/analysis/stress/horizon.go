@@ -13,13 +13,20 @@ import (
 // because the run ends, while a fault from another start makes the same change for good.
 func (s *search) addLasting() error {
 	for _, f := range slices.Clone(s.findings) {
-		if !f.OnlyHorizon {
-			continue
+		if err := s.addHiddenBy(f); err != nil {
+			return err
 		}
-		for _, c := range f.Changes {
-			if err := s.addFirstLasting(c, f); err != nil {
-				return err
-			}
+	}
+	return nil
+}
+
+func (s *search) addHiddenBy(f *Finding) error {
+	if !f.OnlyHorizon {
+		return nil
+	}
+	for _, c := range f.Changes {
+		if err := s.addFirstLasting(c, f); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -41,7 +48,7 @@ func (s *search) addFirstLasting(c Change, hiding *Finding) error {
 		if isPassing {
 			continue
 		}
-		if confirmed, err := s.addFinding(x, []Change{c}); err != nil || confirmed {
+		if confirmed, err := s.add(x, []Change{c}); err != nil || confirmed {
 			return err
 		}
 	}
@@ -73,5 +80,6 @@ func (t *tester) onlyHorizon(faulty *model.Scenario, changes []Change) (bool, er
 func (t *tester) playLonger(s *model.Scenario) (*sim.Report, error) {
 	longer := *s
 	longer.Horizon *= 3
+	t.budget.chargeModel()
 	return t.replays.Play(t.ctx, &longer)
 }

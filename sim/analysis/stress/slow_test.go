@@ -3,7 +3,6 @@ package stress_test
 import (
 	"context"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -64,34 +63,6 @@ script:
 	r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(file)), stress.Options{Seed: 1, Play: countingRaft(&runs)}))
 	if len(r.Findings) == 0 || runs.Load() > 150 { // without the model, it takes over 1,000
 		t.Errorf("%d findings took %d runs on Raft", len(r.Findings), runs.Load())
-	}
-}
-
-func TestOnlyThePlainSearchSkipsCutsUnderHeavyLoss(t *testing.T) {
-	const file = `format: 2
-horizon: 2d
-capitals: [north, south, isle]
-procedure: {members: [south], rule: unanimous, window: 1d}
-plans: {truce: {}}
-script:
-  - {at: 0h, drop: [north, isle], rate: 20%}
-  - {at: 0h, propose: truce, by: north}
-  - {at: 1h, consent: truce, by: south}
-`
-	for _, c := range []struct {
-		options stress.Options
-		skips   bool
-	}{
-		{stress.Options{SkipCostly: true}, true},
-		{stress.Options{SkipCostly: true, Survives: terms.Hour, NoLonger: true}, false},
-		{stress.Options{}, false},
-	} {
-		c.options.Seed, c.options.Play = 1, onRaft
-		r := must(stress.Test(t.Context(), edit.WithEarlierFormat([]byte(file)), c.options))
-		saysSo := strings.Contains(shortText(r), "Cut links were not tried")
-		if slices.Contains(r.NotTried.Skipped, stress.Cut) != c.skips || saysSo != c.skips {
-			t.Errorf("with %+v, it skipped %v:\n%s", c.options, r.NotTried.Skipped, shortText(r))
-		}
 	}
 }
 

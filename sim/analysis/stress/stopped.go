@@ -2,10 +2,10 @@ package stress
 
 import "slices"
 
-// stoppedBy returns the plans that the run of a finding loses or delays.
+// stoppedIn returns the plans that the run of a finding loses or delays, from all its changes.
 // Finding.Changes lacks such a plan if a shorter fault of the same target stops it, too.
-func (r *Result) stoppedBy(f *Finding) []Change {
-	return slices.DeleteFunc(changesBetween(f.run.Report, r.base), func(c Change) bool {
+func stoppedIn(all []Change) []Change {
+	return slices.DeleteFunc(slices.Clone(all), func(c Change) bool {
 		return c.effect() != Loses && c.effect() != Delays
 	})
 }

@@ -22,10 +22,10 @@ func (r *Result) writeOthers(page *text.Page) {
 		return
 	}
 	first := r.first.finding
-	others := slices.DeleteFunc(r.listed(), func(f *Finding) bool { return f.OnlyHorizon || f.hasFaultOf(first) })
+	others := r.others(first)
 	listed := r.distinct(first, others)
 	page.Gap()
-	if !slices.ContainsFunc(listed, func(f *Finding) bool { return !f.hasEffectOf(first) }) {
+	if haveEffectOf(first, listed) {
 		page.Para(text.Plain, "", "", r.sameEffect(first, others))
 		return
 	}
@@ -43,6 +43,15 @@ func (r *Result) writeOthers(page *text.Page) {
 	}
 	page.Para(text.Plain, "", "", "Other faults that change the outcome:")
 	page.Table("  ", nil, table)
+}
+
+// others returns the findings that the short text may name after the first.
+func (r *Result) others(first *Finding) []*Finding {
+	return slices.DeleteFunc(r.listed(), func(f *Finding) bool { return f.OnlyHorizon || f.hasFaultOf(first) })
+}
+
+func haveEffectOf(first *Finding, all []*Finding) bool {
+	return !slices.ContainsFunc(all, func(f *Finding) bool { return !f.hasEffectOf(first) })
 }
 
 // distinct returns the findings that get a row. A capital gets one for each outcome, whether it is down or cut off,
@@ -73,11 +82,14 @@ func (f *Finding) hasFaultOf(g *Finding) bool {
 	return f.Kind == g.Kind && f.hasTargetOf(g) && f.From == g.From && f.For == g.For
 }
 
+func (f *Finding) hasTimesOf(g *Finding) bool {
+	return f.From == g.From && f.For == g.For && !f.isElection() && !g.isElection()
+}
+
 // hasEffectOf reports whether two faults have the same start and length, and do the same to the moves and the plans.
 func (f *Finding) hasEffectOf(g *Finding) bool {
-	sameTimes := f.From == g.From && f.For == g.For && !f.isElection() && !g.isElection()
 	sameResult := f.hasChangesOf(g) && slices.Equal(f.Elected, g.Elected)
-	return sameTimes && sameResult && f.explanation.HasSameLines(g.explanation.Comparison)
+	return f.hasTimesOf(g) && sameResult && f.explanation.HasSameLines(g.explanation.Comparison)
 }
 
 // sameEffect names those of some faults that do what the first does. It returns "" if none does.

@@ -17,6 +17,7 @@ import (
 type limits struct {
 	capitals        int // how many get faults
 	onRaft, without int // how many runs a target may take, on real Raft and without messages
+	ofModel         int // the cost of a run without messages, in the unit of workOf
 }
 
 // limitsOf estimates the time of a run from its capitals and moves. The factors are fitted to the library.
@@ -34,7 +35,7 @@ func limitsOf(base *sim.Report) limits {
 	onRaft := without + 70*time.Microsecond*capitals*moves*(60+capitals)/60
 	tried := min(capitals, max(2, forFindings/(confirmations*onRaft)))
 	perTarget := forSearch / (targetsOfCapital*tried + 1)
-	return limits{int(tried), int(perTarget / onRaft), int(perTarget / without)}
+	return limits{int(tried), int(perTarget / onRaft), int(perTarget / without), int(without/timeOfWork) + 1}
 }
 
 // shape divides the runs of a target into starts, and ends for each start.
@@ -91,11 +92,11 @@ func (t *tester) targets() (all []*search, leftOut []string) {
 }
 
 // byUrgency returns the targets in the order in which they are searched, so that an interrupted search
-// has the likely findings. The quorum has the most starts, so it begins first, unless the budget may end before the crashes.
+// has the likely findings. The quorum has the most starts, so it begins first, unless a budget may end before the crashes.
 func (t *tester) byUrgency(targets []*search) []*search {
 	order := t.byImportance()
 	return slices.SortedStableFunc(slices.Values(targets), func(a, b *search) int {
-		if t.budget.isTight() && a.kind != b.kind {
+		if t.budget.isSet() && a.kind != b.kind {
 			return slices.Index(kinds, a.kind) - slices.Index(kinds, b.kind)
 		}
 		return slices.Index(order, a.capital) - slices.Index(order, b.capital)
