@@ -81,12 +81,25 @@ func (t *tester) searchShortest(targets []*search, work *share) error {
 		return err
 	}
 	for _, atOwnMoves := range []bool{true, false} {
-		skim := func(s *search, _ *share) error { return s.skim(atOwnMoves) }
+		skim := func(s *search, _ *share) error {
+			t.allowForShortest()
+			return s.skim(atOwnMoves)
+		}
 		if err := t.searchEach(costly, skim, work.first(3)); err != nil {
 			return err
 		}
 	}
+	t.allowForShortest()
 	return t.searchEach(costly, (*search).tryStarts, work)
+}
+
+// allowForShortest sets the budget. Until a harmful fault is known, it has some runs for each capital, however slow they are.
+func (t *tester) allowForShortest() {
+	total := t.forShortest
+	if t.bound == unbounded {
+		total = max(total, runsOfCapital*len(t.base.Scenario.Parties)*workOf(t.base))
+	}
+	t.budget.allow(total - t.budget.used)
 }
 
 // searchEach searches some targets in one way, and marks those that the budget leaves unfinished.
@@ -187,7 +200,7 @@ func (t *tester) findUnbound(targets []*search, work *share) error {
 
 // beginPlainly puts the rest of the search on the budget of [Options.Plain].
 func (t *tester) beginPlainly() {
-	t.forShortest = cmp.Or(t.forShortest, max(workForShortest, runsOfCapital*len(t.base.Scenario.Parties)*workOf(t.base)))
+	t.forShortest = cmp.Or(t.forShortest, workForShortest)
 	t.forOthers, t.budget.ofStart = cmp.Or(t.forOthers, workForOthers), workOfStart
 	t.Play, t.cores = t.budget.charge(t.Play), make(cores, 1)
 }
