@@ -38,7 +38,7 @@ func (t *tester) findPlainly(r *Result, work *share) error {
 		}
 	}
 	if r.chooseFirst() == nil {
-		return t.findUnbound(targets, work)
+		return t.findUnbound(targets)
 	}
 	return t.findOthers(r, elections, targets, work)
 }
@@ -187,15 +187,22 @@ func (t *tester) findOthers(r *Result, elections []*Finding, targets []*search, 
 }
 
 // findUnbound looks for the exception that the text makes if there is no finding: see [Result.UnboundIfDown].
-func (t *tester) findUnbound(targets []*search, work *share) error {
-	isUnfinished := func(s *search) bool { return s.unfinished }
-	if !t.file.Scenario.RunsOn || slices.ContainsFunc(targets, isUnfinished) { // see canDoWithout
+func (t *tester) findUnbound(targets []*search) error {
+	if !t.file.Scenario.RunsOn { // see canDoWithout
 		return nil
 	}
 	t.budget.ofModel = t.limit.ofModel
 	t.budget.allow(t.forOthers)
-	crashes := slices.DeleteFunc(slices.Clone(targets), func(s *search) bool { return s.kind != Crash })
-	return t.searchEach(crashes, func(s *search, _ *share) error { return s.playThroughout() }, work)
+	for _, s := range targets {
+		err := errSpent
+		if s.kind != Crash || !t.budget.isOut() {
+			err = s.playThroughout()
+		}
+		if s.unfinished = s.unfinished || errors.Is(err, errSpent); unlessSpent(err) != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // beginPlainly puts the rest of the search on the budget of [Options.Plain].
