@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/parley-sim/parley/node/agreed"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim"
@@ -77,9 +78,9 @@ func checkAgainstRules(t *testing.T, table inforce.Table, state *terms.State, re
 		})
 		for _, s := range v.Terms {
 			rows++
-			want := inforce.Row{Term: s.Term, Value: s.Value, Plan: v.ID, Version: v.Version,
+			want := agreed.Row{Term: s.Term, Value: s.Value, Plan: v.ID, Version: v.Version,
 				Index: record[adoption].Index, Until: v.Agreement.Until}
-			if !slices.ContainsFunc(table.Rows, func(r inforce.Row) bool { return reflect.DeepEqual(r, want) }) {
+			if !slices.ContainsFunc(table.Rows, func(r agreed.Row) bool { return reflect.DeepEqual(r, want) }) {
 				t.Errorf("after %d moves, %+v is missing in %+v", len(record), want, table.Rows)
 			}
 		}
@@ -93,7 +94,7 @@ func checkAgainstRules(t *testing.T, table inforce.Table, state *terms.State, re
 			}
 		}
 	}
-	if !slices.IsSortedFunc(table.Rows, func(a, b inforce.Row) int { return strings.Compare(a.Term, b.Term) }) {
+	if !slices.IsSortedFunc(table.Rows, func(a, b agreed.Row) int { return strings.Compare(a.Term, b.Term) }) {
 		t.Errorf("the order depends on the charter: %+v", table.Rows)
 	}
 	if len(table.Rows) != rows || len(table.Contradictions) != pairs {
