@@ -35,7 +35,7 @@ func firstFault(r *stress.Result) string {
 
 func TestThePlainSearchBeginsWithTheSameFaultOrSaysWhatItLeft(t *testing.T) {
 	finished := 0
-	for _, seed := range depth.Seeds(60) {
+	for _, seed := range depth.Seeds(100) {
 		file := edit.WithEarlierFormat([]byte([]func(int) string{smallScenario, troubledScenario}[seed%2](seed)))
 		o := stress.Options{Seed: 1, Play: quickly, NoFiles: true}
 		want := firstFault(must(stress.Test(t.Context(), file, o)))
@@ -50,7 +50,7 @@ func TestThePlainSearchBeginsWithTheSameFaultOrSaysWhatItLeft(t *testing.T) {
 			}
 		}
 	}
-	if finished < depth.Cases(60) {
+	if finished < depth.Cases(100) {
 		t.Errorf("only %d searches were finished", finished)
 	}
 }
