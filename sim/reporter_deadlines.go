@@ -41,7 +41,7 @@ func (rp *reporter) doubtEarlyPasses() {
 			due, isOwed := deadlines[id]
 			return !isOwed || due == at && at > end
 		})
-		if !passTime(ahead, at) {
+		if applyAt(ahead, terms.Move{Capital: ahead.Members()[0].ID, Verb: terms.VerbClock}, at).Refused {
 			return
 		}
 		passing = slices.DeleteFunc(passing, func(i int) bool {
@@ -72,13 +72,6 @@ func obligationsIn(state *terms.State) map[string]terms.Instant {
 		}
 	}
 	return all
-}
-
-// passTime applies a clock move, and reports whether the state has taken it.
-func passTime(state *terms.State, at terms.Instant) bool {
-	id := state.Members()[0].ID
-	clock := terms.Move{Capital: id, Number: state.LastNumber(id) + 1, Conference: state.Charter().Conference, Verb: terms.VerbClock, Time: at}
-	return !state.Apply(&clock).Refused
 }
 
 // failsIn reports whether an expectation is known to fail in a state after the end of the run.

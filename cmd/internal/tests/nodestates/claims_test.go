@@ -58,6 +58,9 @@ func (d claimDraw) claim(depth int, isOnNode bool) string {
 	case kind < 5 && depth > 0:
 		return fmt.Sprintf("%s: [{%s}, {%s}]%s", d.one("any", "all"), d.claim(depth-1, isOnNode), d.claim(depth-1, isOnNode), not)
 	}
+	if who == "[a, c]" { // "not" beside a list is ambiguous
+		not = ""
+	}
 	state := d.one("open", "adopted", "failed", "in-force", "draft", "[lapsed, expired]")
 	move := d.one("recorded: ", "recorded: ", "refused: ") + d.one("consent", "amend", "veto")
 	return d.one("plan: truce, is: "+state, "plan: truce, "+d.one("outcome: ", "agreement: ")+state, "plan: truce, version: 2",
