@@ -12,7 +12,7 @@ import (
 )
 
 // The files guess*.go find the shape of a sheet. What the user has chosen comes first, and then what a heading
-// says. Cells never decide the layout, only the roles that are still open, such as draft or party.
+// says. Cells never decide the layout. The marks of the manual, such as x and "refuses", tell a draft from a party.
 
 type guesser struct {
 	table
@@ -131,20 +131,6 @@ func (x *guesser) candidates() []*Column {
 // between returns the candidates that stand after one column of the grid, and before another.
 func (x *guesser) between(left, right int) []*Column {
 	return slices.DeleteFunc(x.candidates(), func(c *Column) bool { return c.at <= left || c.at >= right })
-}
-
-// isMostly reports whether more than half of the filled cells of a column are of some kind.
-func (x *guesser) isMostly(c *Column, is func(word string) bool) bool {
-	const sample = 500
-	lead := 0
-	for _, row := range x.words[x.body:min(len(x.words), x.body+sample)] {
-		if word := row[c.at]; word != "" && is(word) {
-			lead++
-		} else if word != "" {
-			lead--
-		}
-	}
-	return lead > 0
 }
 
 func isFilled(word string) bool { return word != "" }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/support/advice"
+	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/sim/mediation/grid"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -116,7 +117,8 @@ func (x *guesser) headedArticles() *Column {
 	if i := slices.IndexFunc(all, isBeyondCorner); i >= 0 {
 		corner = all[:i]
 	}
-	titles := slices.DeleteFunc(slices.Clone(corner), func(c *Column) bool { return x.isMostly(c, isNumeral) }) // as in Article, Topic
+	isTitle := func(word string) bool { return !isNumeral(word) }
+	titles := terse.Filter(corner, func(c *Column) bool { return x.hasAny(c, isTitle) }) // in Article, Topic, the first only numbers the rows
 	c := cmp.Or(x.headedAmong(titles, articleHeads), x.headedAmong(corner, articleHeads))
 	if c == nil && x.headedAs(valueHeads...) != nil && x.headedAmong(all[:min(len(all), 1)], []pattern{partiesHead}) == nil {
 		return x.headedAs(articleHeads...)

@@ -86,9 +86,6 @@ func (x *guesser) giveRole(c *Column) {
 }
 
 func (x *guesser) roleByHeading(c *Column) {
-	hasPositions := func() bool { // a party can have such a word in its name; one "ok" among remarks does not make one
-		return x.hasAny(c, isPosition) && x.isMostly(c, func(word string) bool { return isMark(word) || isLimitText(word) })
-	}
 	switch head := key(c.Heading); {
 	case x.isStruck(x.body-1, c.at):
 		c.Role, c.Heading, c.Says = RoleNotes, x.g.Cells[x.body-1][c.at].Text, "its heading is struck out, so it is not read"
@@ -98,8 +95,11 @@ func (x *guesser) roleByHeading(c *Column) {
 	case numberHead().MatchString(head):
 		c.Role, c.Says = RoleNotes, "row numbers, which are not read"
 	case x.mustBeParty(c):
-	case remarks.Head().MatchString(head), remarks.NotesWord().MatchString(key(c.group)), remarks.NotesWord().MatchString(head) && !hasPositions():
+	case remarks.Head().MatchString(head), remarks.NotesWord().MatchString(key(c.group)), remarks.NotesWord().MatchString(head) && !x.hasAny(c, isPosition):
 		c.Role = RoleNotes
+	case remarks.NotesWord().MatchString(head) && !author().MatchString(head):
+		c.Role = RoleNotes
+		x.mistake(x.body-1, c.at, "The heading suggests notes, but the column has positions. Choose with --column %s=notes, %[1]s=party or %[1]s=draft.", c.Name)
 	case doubtHead().MatchString(head), isArticleHead(head) && !x.hasAny(c, isPosition):
 		c.Role, c.Says, c.Doubt = RoleNotes, "not read", "Its heading does not look like the name of a party or a draft."
 	}

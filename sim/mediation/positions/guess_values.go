@@ -16,11 +16,11 @@ func (x *guesser) rolesBesideValues() {
 	isCross := func(word string) bool {
 		return !isTick(word) && againstMark().MatchString(strings.TrimSuffix(word, "\ufe0f"))
 	}
-	s := &settler{guesser: x, rows: x.valueRows(), walk: x.walkRow()}
-	s.crosses = slices.ContainsFunc(open, func(c *Column) bool { return x.hasAny(c, isCross) })
-	for _, c := range slices.Backward(open) {
-		if c.Heading != "" {
-			s.settle(c)
+	rows, walk := x.valueRows(), x.walkRow()
+	crosses := slices.ContainsFunc(open, func(c *Column) bool { return x.hasAny(c, isCross) }) // then a tick is a party's mark for a value
+	for _, c := range open {
+		if c.Heading != "" && x.wanted[c] == "" {
+			x.settle(c, x.contentsOf(c, rows, walk), crosses)
 		}
 	}
 	for c, party := range limits {
@@ -94,80 +94,61 @@ func (x *guesser) walkRow() (like int) {
 	return like
 }
 
-// settler goes through the columns from the right, since drafts usually stand before the parties.
-type settler struct {
-	*guesser
-	rows         []valueRow
-	walk         int
-	crosses      bool // some column has marks against a value, so a tick is a mark for it
-	partyFollows bool // a column to the right can only be a party
-}
-
-// contents says what the cells of a column look like.
+// contents counts the kinds of cells in a column.
 type contents struct {
 	filled, ticks, words int  // words: such as "refuses"
-	ones, zeros          int  // 1 and 0, outside ranges
-	picks                int  // numbers that could be a draft's: they repeat their value, or lie in their stretch
-	several              bool // an article has more than one of ones and picks
+	bits                 int  // 1 and 0, outside ranges
+	ranges               int  // the ranges in which it has a number, as a draft has
+	walks                bool // it has a walk-away
 }
 
-func (s *settler) contentsOf(c *Column) (x contents) {
-	picked := map[string]bool{}
-	for _, row := range s.rows {
-		word, label, before := s.word(row.at, c.at), s.label(row.at), x.ones+x.picks
-		isSum := isNumeral(word) && sumRow().MatchString(label)
-		if isUnticked(word) || isSum || s.spreads(row.at, c.at) {
+func (x *guesser) contentsOf(c *Column, rows []valueRow, walk int) contents {
+	has, ranges := contents{walks: walk != 0 && !isBlank(x.word(walk, c.at))}, map[string]bool{}
+	for _, row := range rows {
+		word := x.word(row.at, c.at)
+		isSum := isNumeral(word) && sumRow().MatchString(x.label(row.at))
+		if isUnticked(word) || isSum || x.spreads(row.at, c.at) {
 			continue
 		}
-		switch x.filled++; {
+		switch has.filled++; {
 		case isTick(word):
-			x.ticks++
+			has.ticks++
 		case !isNumeral(word) && (stanceOf(word).word != "" || tradeStart().MatchString(word)):
-			x.words++
+			has.words++
 		case row.stretch != nil:
 			number, unit := cutUnit(word)
-			n, err := cmp.Or(s.habit, bothThousands).read(number)
+			n, err := cmp.Or(x.habit, bothThousands).read(number)
 			if isPoints := pointsWord().MatchString(unit); err == nil && !isPoints && row.stretch.From <= n && n <= row.stretch.To {
-				x.picks++
+				ranges[row.article] = true
 			}
-		case word == "1":
-			x.ones++
-		case word == "0":
-			x.zeros++
-		case word == label:
-			x.picks++
-		}
-		if x.ones+x.picks > before {
-			x.several, picked[row.article] = x.several || picked[row.article], true
+		case word == "1", word == "0":
+			has.bits++
 		}
 	}
-	return x
+	has.ranges = len(ranges)
+	return has
 }
 
-func (s *settler) settle(c *Column) {
-	head, x := key(c.Heading), s.contentsOf(c)
-	walks := s.walk != 0 && !isBlank(s.word(s.walk, c.at))
+// settle gives a column its role. If its heading names none, it is a draft only with an x, or with one number in each range.
+func (x *guesser) settle(c *Column, has contents, crosses bool) {
+	head := key(c.Heading)
 	named := draftHead().MatchString(head) || draftHead().MatchString(key(c.group)) || author().MatchString(head) || assumedFor().MatchString(head)
-	picksOne := !walks && !x.several && x.ones+x.picks > 0 && x.ones+x.picks+x.zeros == x.filled
+	picksOne := !has.walks && has.filled > 0 && has.ranges+has.bits == has.filled
 	// A party's heading can have "(confidential)" too, so then the cells must be those of a draft.
-	named = named || namesPrivatePlan(c.Heading) || labelSuggestsPlan(c.Heading) && (picksOne || s.hasAny(c, isX) && x.words == 0)
-	switch known := s.knownRole(c); {
-	case s.wanted[c] != "":
+	named = named || namesPrivatePlan(c.Heading) || labelSuggestsPlan(c.Heading) && x.hasAny(c, isX) && has.words == 0
+	switch known := x.knownRole(c); {
 	case known != "":
 		c.Role = known
-	case s.areParties && s.mustBeParty(c) && x.ticks == 0:
+	case x.areParties && x.mustBeParty(c) && has.ticks == 0:
 		c.Role = RoleParty
-	case named && x.filled == 0 && !walks:
+	case named && has.filled == 0 && !has.walks:
 		c.Role, c.Says = RoleNotes, "a draft without values, which is left out"
-	case x.ticks > 0 && (named || !s.crosses), named && x.words == 0 && !walks, picksOne && x.ones+x.zeros == 0:
+	case has.ticks > 0 && (named || !crosses), named && has.words == 0 && !has.walks, picksOne && has.bits == 0:
 		c.Role = RoleDraft
-	case picksOne && s.partyFollows:
-		c.Role, c.Doubt = RoleDraft, "Each 1 was read as an x, not as a party’s point."
 	case picksOne:
-		c.Role, c.Doubt = RoleParty, "Its numbers were read as points, not as the marks of a draft."
+		c.Role = RoleParty
+		x.mistake(x.body-1, c.at, "A 1 in this column can be a plan’s x or a party’s point. Choose with --column %s=draft or --column %[1]s=party.", c.Name)
 	default:
 		c.Role = RoleParty
 	}
-	isCertain := x.words > 0 || walks || x.filled > 0 && !picksOne
-	s.partyFollows = s.partyFollows || c.Role == RoleParty && isCertain
 }

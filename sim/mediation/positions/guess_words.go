@@ -29,8 +29,6 @@ func (x *guesser) rolesInWords() {
 	x.findStrayLimits(open)
 }
 
-var link = grid.Pattern(`^(?:https?://|www\.)`)
-
 func (x *guesser) roleInWords(c *Column) {
 	ownerIsNotes := func(o *Column) bool {
 		return x.wanted[o] == RoleNotes && o.aspect <= positionAspect && o.owner == c.owner
@@ -62,7 +60,7 @@ func (x *guesser) roleInWords(c *Column) {
 		c.Role = RoleBridge
 	case draftHead().MatchString(head):
 		c.Role = RoleDraft
-	case x.isMostly(c, link().MatchString), remarks.AnalystWord().MatchString(head):
+	case remarks.AnalystWord().MatchString(head):
 		c.Role, c.Says, c.Doubt = RoleNotes, "not read", "It looks like remarks rather than a party."
 	default:
 		c.Role = RoleParty

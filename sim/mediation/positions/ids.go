@@ -52,7 +52,8 @@ func needsPrefix(id string) bool {
 }
 
 // KeepsDeletedWords reports whether an id looks as if [IDs.New] made it before words were deleted from its title:
-// it has more words than the title, and either all of the title's in their order, or so many that it may have been cut.
+// it has a word that the title lacks, and either all of the title's in their order, or more than the title and at least three,
+// or so many that it may have been cut.
 // What New adds by itself does not count: a number that tells two of the taken ids apart, and the "value" of value-100.
 func (taken IDs) KeepsDeletedWords(id, title string) bool {
 	if stem := strings.TrimRight(id, "0123456789"); strings.HasSuffix(stem, "-") && taken[strings.TrimSuffix(stem, "-")] {
@@ -67,7 +68,7 @@ func (taken IDs) KeepsDeletedWords(id, title string) bool {
 	if len(kept) == 0 || isStart || hasInOrder(wordsForID(title), inID) {
 		return false
 	}
-	return hasInOrder(inID, kept) || len(id) >= cutID
+	return hasInOrder(inID, kept) || len(inID) > max(len(kept), 2) || len(id) >= cutID
 }
 
 // hasInOrder reports whether some words are among all, in the same order.

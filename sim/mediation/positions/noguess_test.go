@@ -100,3 +100,40 @@ func TestAnIDHidesNoDeletedWord(t *testing.T) {
 		}
 	}
 }
+
+// TestANeighbourNeverDecidesARole puts random columns beside one whose heading does not say whether it is a party or a plan.
+func TestANeighbourNeverDecidesARole(t *testing.T) {
+	t.Parallel()
+	columns := map[[2]string]string{{"x", ""}: "draft", {"refuses", ""}: "party", {"20", "5"}: "party", {"1", "0"}: "asks", {"", "1"}: "asks"}
+	for seed := range depth.Cases(uint64(200)) {
+		r := rand.New(rand.NewPCG(seed, 71))
+		next := pick(r, [2]string{"needs", ""}, [2]string{"", ""}, [2]string{"3", "0"}, [2]string{"", "x"})
+		for cells, want := range columns {
+			src := fmt.Sprintf("Term,Value,Geneva,Aldria,North\nAid,Now,%s,%s,\n,Later,%s,%s,\n", cells[0], next[0], cells[1], next[1])
+			sheet, err := sheetOf(src)
+			got := "asks"
+			if err == nil {
+				got = string(sheet.Columns[2].Role)
+			} else if !strings.Contains(err.Error(), "--column C=draft") {
+				got = err.Error()
+			}
+			if got != want {
+				t.Fatalf("seed %d: got %s, want %s\n%s", seed, got, want, src)
+			}
+		}
+	}
+}
+
+func TestAnIDHidesNoWordOfARewordedTitle(t *testing.T) {
+	for _, c := range []struct {
+		id, title string
+		leaks     bool
+	}{
+		{"10-km-bluff", "Ten kilometres", true}, {"10-km-but-north-would-take-17", "A zone of 10 km", true},
+		{"north-korea", "DPRK", false}, {"thirty-day-truce", "30-day truce", false},
+	} {
+		if got := (positions.IDs{}).KeepsDeletedWords(c.id, c.title); got != c.leaks {
+			t.Errorf("%s for %q: got %v", c.id, c.title, got)
+		}
+	}
+}

@@ -17,6 +17,8 @@ type Question struct {
 	Old  string `json:"old"`
 	New  string `json:"new"`
 	Text string `json:"text"`
+	// Others are the other missing names that it could have had.
+	Others []string `json:"others,omitempty"`
 }
 
 // likeness says whether two things with different names are one.
@@ -88,8 +90,9 @@ func (p *pairer) pair(what string, now, old []string, compare func(i, j int) lik
 		if missing := terse.Filter(like[i], func(j int) bool { return free[j] }); len(missing) > 0 && was[i] < 0 {
 			j := slices.MinFunc(missing, func(a, b int) int { return offered[a] - offered[b] })
 			offered[j]++
-			p.questions = append(p.questions, Question{old[j], now[i],
-				fmt.Sprintf("The sheet has a new %s, %s, but is missing %s. Are they the same?", what, grid.Quoted(now[i]), grid.Quoted(old[j]))})
+			text := fmt.Sprintf("The sheet has a new %s, %s, but is missing %s. Are they the same?", what, grid.Quoted(now[i]), grid.Quoted(old[j]))
+			others := terse.Each(slices.DeleteFunc(missing, func(k int) bool { return k == j }), func(k int) string { return old[k] })
+			p.questions = append(p.questions, Question{old[j], now[i], text, others})
 		}
 	}
 	return was

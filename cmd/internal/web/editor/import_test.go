@@ -43,7 +43,7 @@ func wantParts(t *testing.T, name, got string, parts ...string) {
 
 func TestRolesAndTheirCures(t *testing.T) {
 	for _, c := range [][]string{
-		{"Article,Value,Geneva,North\nMonitors,UN,0,refuses\n,OSCE,1,\n", "C, “Geneva”: a private draft. Each 1 was read as an x", "--column C=party"},
+		{"Article,Value,Geneva,North\nMonitors,UN,0,refuses\n,OSCE,1,\n", "REFUSED", "--column C=draft", "--column C=party"},
 		{"\xd1\xf2;\xc7\xed;\xcf\xf0;\xd1\xe5\n\xcd;\xce;\xf5;refuses\n;\xc1;;\n", "REFUSED", "line 1", "CSV UTF-8"},
 		{"```csv\nArticle,Value,Draft,North\nTruce,yes,x,refuses\n```\n", "refuses 1 value", "!`"},
 		{"Article\tValue\tDraft\tNorth\nMonitors\tThe \"Lake\" centre\tx\t\n\t\"Neutral\" states\t\trefuses\n", `The \"Lake\" centre`, `\"Neutral\" states`},

@@ -14,7 +14,7 @@ export { pasted };
 /** @typedef {{layout?: string, roles: string[], same: string[]}} Choices */
 /**
  * @typedef {{text?: string, sheet?: boolean, layout?: string, layouts?: [string, string][], read?: Column[], roles?: string[], notes?: string[], defaults?: string[], mistakes?: string[],
- *   merged?: string, kept?: string, changes?: string[], questions?: {old: string, new: string, text: string}[]}} Opened
+ *   merged?: string, kept?: string, changes?: string[], questions?: {old: string, new: string, text: string, others?: string[]}[]}} Opened
  */
 /** @typedef {{ask: Ask, open: (file: Chosen) => void, replace: (text: string) => void, recent: Chosen[], onlyFile?: string, forget: () => void}} Hooks */
 
@@ -102,7 +102,8 @@ function preview({ open, replace, onlyFile }, name, first, read) {
       "Fix these errors and import it again, or change the layout or a column’s role", mistakes),
       layoutField(layout),
       questions.slice(0, 1).map((q) => [h("h3", {}, "Before importing into the open scenario"), h("p", {}, q.text),
-        h("p.row", {}, button(".main", "Yes, it was renamed", answer(`${q.old}=${q.new}`)), button("", "No, it is new", answer(`=${q.new}`)))]),
+        h("p.row", {}, button(".main", "Yes, it was renamed", answer(`${q.old}=${q.new}`)),
+          q.others?.map((old) => button("", `No, it was “${old}”`, answer(`${old}=${q.new}`))), button("", "No, it is new", answer(`=${q.new}`)))]),
       merged ? list("Changes to the open scenario", changes?.length ? changes : ["Nothing."]) : null,
       layout && columns.length ? [h("h3", {}, "How the columns were read"), h("div.columns", {}, columns.map((c) => column(c, all)))] : null,
       list("Notes on rows and cells", notes), onlyFile ? null : list("Defaults for a new scenario", defaults),
