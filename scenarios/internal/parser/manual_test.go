@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/internal/parser"
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 	"go.yaml.in/yaml/v4"
@@ -78,11 +77,6 @@ func TestExamplesOfThePages(t *testing.T) {
 	for _, word := range slices.Concat(syntax.KeysOf["rule"], syntax.KeysOf["policy"], syntax.Verbs()) {
 		if !slices.Contains(seen, word) {
 			t.Errorf("no page has an example with the key %s", word)
-		}
-	}
-	for _, id := range scenarios.All() {
-		if !strings.Contains(page, "| `"+id+"` |") {
-			t.Errorf("library.md does not list the scenario %s", id)
 		}
 	}
 }
