@@ -1,6 +1,7 @@
-// Package bargain plays a capital whose policy says "bargains: true". Such a capital follows four
-// rules:
+// Package bargain plays a capital whose policy says "bargains: true".
 // This package serves the parley command. To play a scenario, use [github.com/parley-sim/parley/sim].
+//
+// Such a capital follows four rules:
 //
 //  1. It answers with a reason, never with a number (answer.go). It consents if the text is worth
 //     what it demands now. Its demand falls from its best deal to its walk-away, and gets there
@@ -17,6 +18,10 @@
 //
 // Only [Compare] and [BetterText] read several sheets. They are for the report and for expectations,
 // and no capital calls them.
+//
+// Without a scripted proposal, a party with points opens with its best deal. A capital never says that no
+// deal exists because of a sampled term, or of a search that stopped early. An unmet need of a capital
+// that votes by policy counts as a red line; an objection without a known reason counts against one version.
 //
 // # Turns
 //
