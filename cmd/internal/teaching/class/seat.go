@@ -126,7 +126,7 @@ func (c *Class) answer(ctx context.Context, q *request) error {
 // answerMove returns the move for a student's answer to the version that the phone shows.
 func (c *Class) answerMove(t *recap.Table, capital string, q *request) (terms.Move, error) {
 	m := terms.Move{Verb: terms.VerbConsent, Plan: t.Plan.ID}
-	settings, err := c.withValues(nil, q.Values)
+	settings, err := c.withSent(nil, q.Values)
 	switch {
 	case err != nil, q.Answer == "yes":
 	case q.Answer == "abstain":
@@ -178,7 +178,7 @@ func (c *Class) propose(ctx context.Context, q *request) error {
 	defer r.moving.Unlock()
 	t := r.table("")
 	v, last := &t.Plan, lastProposal(t)
-	settings, err := c.withValues(v.Terms, q.Values)
+	settings, err := c.withSent(v.Terms, q.Values)
 	if err != nil {
 		return err
 	}
@@ -220,7 +220,7 @@ func (c *Class) propose(ctx context.Context, q *request) error {
 func (c *Class) draft(_ context.Context, q *request) error {
 	return c.atSeat(q, func(here *seat) error {
 		here.Draft = Draft{By: q.sender, Values: q.Values}
-		_, err := c.withValues(nil, q.Values)
+		_, err := c.withSent(nil, q.Values)
 		return err
 	})
 }

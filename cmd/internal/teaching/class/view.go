@@ -191,6 +191,19 @@ func (c *Class) withValues(settings []terms.Setting, values map[string]string) (
 	return all, nil
 }
 
+// withSent is withValues for the values of a request. Unlike stored ones, they can be corrected, so a
+// bare "m" is refused for the length of an agreement.
+func (c *Class) withSent(settings []terms.Setting, values map[string]string) ([]terms.Setting, error) {
+	for term, value := range values {
+		for i := range c.scenario.Plans {
+			if err := scenarios.CheckLasting(&c.scenario.Plans[i].Draft, term, value); err != nil {
+				return nil, refusef(400, "Invalid value: %v.", err)
+			}
+		}
+	}
+	return c.withValues(settings, values)
+}
+
 // sheetOf returns the points of a text for a party, or nil if the party has no score sheet.
 func (c *Class) sheetOf(p *model.Party, settings []terms.Setting) *Sheet {
 	if len(p.Scores) == 0 {
@@ -208,7 +221,7 @@ func (c *Class) unproposed(d Draft, proposed []terms.Setting) map[string]string 
 	drafted, _ := c.withValues(nil, d.Values) // Class.draft stores no impossible value
 	values := map[string]string{}
 	for _, s := range missingIn(proposed, drafted) {
-		values[s.Term] = d.Values[s.Term]
+		values[s.Term] = scenarios.WriteValue(s.Value) // a phone sends it back, and a stored "6m" would be refused
 	}
 	return values
 }
