@@ -64,15 +64,12 @@ func ClassCommand(e *console.Env) *cli.Command {
 			if err := s.RequireFixedMembers("a class"); err != nil {
 				return console.Usagef("class: %s: %v", s.File, err)
 			}
-			folder, continues, err := class.Folder(cmp.Or(c.String("data"),
-				filepath.Join(console.DataHome, s.ID+"-class")), c.Bool("new"))
-			if err != nil {
-				return console.Usagef("class: %v", err)
+			running, folder, continues, err := openClass(e, c, s)
+			if err == nil && running.HasEnded() { // it lacked its discussion, and has saved that once it is closed
+				if err = errors.Join(running.Close(), e.Print("The class in %s has ended\n", folder)); err == nil {
+					running, folder, continues, err = openClass(e, c, s)
+				}
 			}
-			running, err := class.Open(c.Context, class.Options{Scenario: string(s.Named()), Folder: folder,
-				Rooms: c.Int("rooms"), Network: c.Bool("network"),
-				URL: c.String("url"), Port: c.Int("port"),
-				BeforeReplace: func(file string) error { return e.Claim(file, console.Document) }})
 			if err != nil {
 				return err
 			}
@@ -94,7 +91,23 @@ func ClassCommand(e *console.Env) *cli.Command {
 				text += "The scenario file has changed, but this class still uses the old version. " +
 					"To use the new one, start a class with --new\n"
 			}
+			if running.HasEnded() {
+				text = fmt.Sprintf("Its discussion could not be saved there. Save it from the teacher console at %s\n"+
+					"To start a new class, add --new\n", running.Desk())
+			}
 			return errors.Join(webpage.ShowUntilInterrupted(e, c, text, running.Desk()), running.Close())
 		},
 	}
+}
+
+// openClass opens the class that [class.Folder] chooses.
+func openClass(e *console.Env, c *cli.Context, s *inputs.Source) (running *class.Class, folder string, continues bool, err error) {
+	folder, continues, err = class.Folder(cmp.Or(c.String("data"), filepath.Join(console.DataHome, s.ID+"-class")), c.Bool("new"))
+	if err != nil {
+		return nil, "", false, console.Usagef("class: %v", err)
+	}
+	running, err = class.Open(c.Context, class.Options{Scenario: string(s.Named()), Folder: folder,
+		Rooms: c.Int("rooms"), Network: c.Bool("network"), URL: c.String("url"), Port: c.Int("port"),
+		BeforeReplace: func(file string) error { return e.Claim(file, console.Document) }})
+	return running, folder, continues, err
 }

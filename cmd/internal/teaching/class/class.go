@@ -101,8 +101,8 @@ type Class struct {
 
 // Folder chooses the folder for a class: home/1 for the first class, home/2 for the second. When a
 // class ends, it saves a page for the discussion. If fresh is false and the newest class has no
-// such page, this class continues: Folder returns its folder, and true. Otherwise, Folder returns
-// the folder for a new class, and false.
+// such page, Folder returns its folder, and true: this class continues or, if it has ended, saves
+// the page. Otherwise, Folder returns the folder for a new class, and false.
 func Folder(home string, fresh bool) (folder string, continues bool, err error) {
 	entries, err := os.ReadDir(home)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -225,13 +225,16 @@ func (c *Class) load(context.Context) error {
 		return fmt.Errorf("cannot resume the class in %s because its data is unreadable: %w; add --new to start another class",
 			o.Folder, err)
 	}
+	if c.state.Ended { // it only saves its discussion, and the options are for the next class
+		o.Rooms = 0
+	}
 	if err := c.setScenario(c.state.Scenario, c.state.origin()); err != nil {
 		return fmt.Errorf("cannot resume the class in %s; add --new to start another class. "+
 			"The saved scenario is no longer valid: %w", o.Folder, err)
 	}
 	c.scenario.Charter.Edition, c.public.Charter.Edition = c.state.Edition, c.state.Edition
 	c.letTeacherCall()
-	if c.scenario.ID != id {
+	if c.scenario.ID != id && !c.state.Ended {
 		return inputf("the class in %s uses %s and has not ended; add --new to start a class with %s", o.Folder, c.scenario.ID, id)
 	}
 	if o.Rooms > 0 && o.Rooms != c.state.Rooms && o.Rooms != c.state.Rooms-c.state.Added {
@@ -242,7 +245,7 @@ func (c *Class) load(context.Context) error {
 		if s.Version = max(s.Version, 1); c.url != nil {
 			s.Address = "" // the URL, and not an address that was chosen earlier
 		}
-		if s.Since = c.now(); s.Scenario != o.Scenario {
+		if s.Since = c.now(); s.Scenario != o.Scenario && !s.Ended {
 			c.tell("The scenario file has changed since this class started, and the class is still using the old version. " +
 				"To use the new version, press Ctrl-C in the terminal and rerun the command with --new.")
 		}

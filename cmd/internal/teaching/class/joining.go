@@ -187,14 +187,15 @@ func (c *Class) seatEvents(ctx context.Context, w http.ResponseWriter, r *http.R
 		c.streamTo(ctx, w, r, "seat "+name, mostPages, func() any { return c.seatState(key) })
 	} else if c.claimState(key) != nil {
 		c.streamTo(ctx, w, r, "claim "+key, mostPages, func() any { return c.claimState(key) })
-	} else if c.hasEnded() { // the stream breaks when this class stops, and the page then looks for the next one
+	} else if c.HasEnded() { // the stream breaks when this class stops, and the page then looks for the next one
 		c.streamTo(ctx, w, r, "latecomers", mostPeople, func() any { return &SeatState{Ended: true} })
 	} else {
 		w.WriteHeader(http.StatusNoContent) // the page shows how to join
 	}
 }
 
-func (c *Class) hasEnded() bool {
+// HasEnded reports whether the lecturer has ended the class.
+func (c *Class) HasEnded() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.state.Ended
