@@ -75,9 +75,16 @@ func newTestClassAt(t *testing.T, o Options) *testClass {
 // restart closes the class and continues it with the same options. Its pages stay closed.
 func (c *testClass) restart() {
 	c.t.Helper()
+	c.stopUntil(func() {})
+}
+
+// stopUntil closes the class, calls a function, and continues the class at the same address.
+func (c *testClass) stopUntil(meanwhile func()) {
+	c.t.Helper()
 	if err := c.Close(); err != nil {
 		c.t.Fatal(err)
 	}
+	meanwhile()
 	again, err := Open(c.t.Context(), c.options)
 	if err != nil {
 		c.t.Fatal(err)

@@ -5,7 +5,7 @@ import { dialog } from "../../../web/shared/dialog.js";
 import { Player } from "../../../web/shared/player.js";
 import { Story } from "../../../web/shared/story.js";
 import { Chart } from "./chart.js";
-import { ready } from "./shared.js";
+import { ready, STOPPED_AFTER_END } from "./shared.js";
 
 class After {
   constructor(state, saved) {
@@ -152,7 +152,7 @@ async function start() {
   else {
     const response = await fetch("after/state", { cache: "no-store" }).catch(() => null);
     if (response?.ok) new After(await response.json(), false);
-    else put(document.body, h("p.notice", { role: "alert" }, (await response?.json().catch(() => null))?.error ?? "Parley is not responding. Restart it with the same command, then reload this page."));
+    else put(document.body, h("p.notice", { role: "alert" }, (await response?.json().catch(() => null))?.error ?? STOPPED_AFTER_END));
   }
   ready();
 }

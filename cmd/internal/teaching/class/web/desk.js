@@ -6,7 +6,7 @@ import { sign } from "../../../web/shared/outcome.js";
 import { follow } from "./follow.js";
 import { Machines } from "./machines.js";
 import { News } from "./news.js";
-import { Clock, code, confirmed, Part, post, ready, valueOf, worth } from "./shared.js";
+import { Clock, code, confirmed, Part, post, ready, STOPPED_AFTER_END, valueOf, worth } from "./shared.js";
 
 const NO_PHONES = "Phones cannot join yet. Press Ctrl-C in the terminal and rerun the command with --network. The class will resume.";
 
@@ -132,7 +132,8 @@ class Desk {
 
   lost(lost) {
     this.offline.hidden = !lost;
-    setText(this.offline, lost ? "Parley is not responding. If it has stopped, run the same command again to resume the class." : "");
+    const words = this.state?.ended ? STOPPED_AFTER_END : "Parley is not responding. If it has stopped, run the same command again to resume the class.";
+    setText(this.offline, lost ? words : "");
   }
 
   /** open shows a dialog. For each new state, the function pick returns the data of the dialog. If

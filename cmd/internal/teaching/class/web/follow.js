@@ -10,13 +10,14 @@
 const ANSWER_TIMEOUT = 4000; // ms that the server may take for its first answer
 const SILENCE_TIMEOUT = 12000; // ms without a message until the page connects again
 const POLL_PAUSE = 1000; // ms between two requests of a page that polls
+const SEATLESS_PAUSE = 2000; // ms between two requests of a browser without a seat, which gets no stream
 const RETRY_DELAY = 1000; // ms; the pauses between two attempts are computed from it
 
 /**
  * @typedef {object} Hooks
  * @property {(state: object) => void} show gets each state that the server sends
  * @property {(lost: boolean) => void} lost says that the connection is lost, or works again
- * @property {() => void} [none] says that this browser has no seat
+ * @property {() => void} [none] says, again and again, that this browser has no seat
  */
 
 /**
@@ -82,7 +83,9 @@ export function follow(address, { show, lost, none }) {
     if (ended === "worked" && polls) return later(POLL_PAUSE);
     if (ended === "failed" && !navigator.onLine) polls = false; // the network was the cause
     if (ended !== "worked") tell(ended === "no seat" ? { none: true } : { lost: true });
-    if (mine === stream && ended !== "no seat") later(ended === "worked" ? RETRY_DELAY / 5 : RETRY_DELAY * (1 + Math.random()));
+    if (mine !== stream) return;
+    if (ended === "no seat") later(SEATLESS_PAUSE);
+    else later(ended === "worked" ? RETRY_DELAY / 5 : RETRY_DELAY * (1 + Math.random()));
   }
 
   tabs?.addEventListener("message", (/** @type {MessageEvent<News>} */ { data: news }) => {
@@ -92,8 +95,7 @@ export function follow(address, { show, lost, none }) {
       stream = null;
     }
     if (stream) return;
-    if (news.none) clearTimeout(watch);
-    else later(news.leaves ? RETRY_DELAY * Math.random() : SILENCE_TIMEOUT);
+    later(news.leaves ? RETRY_DELAY * Math.random() : SILENCE_TIMEOUT);
     take(news);
   });
   document.addEventListener("visibilitychange", () => document.hidden || open()); // a phone that slept may have lost the connection

@@ -4,7 +4,6 @@ import { and, h, put, setText } from "../../../web/shared/dom.js";
 import { dialog } from "../../../web/shared/dialog.js";
 import { Part, post, ready } from "./shared.js";
 
-const REFRESH = 2000; // ms between two looks at the seats
 const ENDED = 410; // the HTTP status of a class that has ended
 
 export class Join {
@@ -22,13 +21,15 @@ export class Join {
     this.seats = new Part(h("div"), ({ seats, any }) => [this.drawAny(any), seats.map((seat) => this.drawSeat(seat))]);
     this.sit = h("button.btn.main.wide", {});
     this.places = h("form.join", { onsubmit: (e) => this.send(e) });
-    setInterval(() => this.places.isConnected && !document.hidden && this.refresh(), REFRESH);
+    this.unanswered = ""; // a code that has not reached the server
   }
 
+  /** open is called whenever the server says that this browser has no seat. */
   async open() {
     this.opened = true;
     document.title = "Join · Parley";
-    if (this.places.isConnected || this.digits.isConnected) return; // keep what the student has typed
+    if (this.places.isConnected) return document.hidden || this.refresh();
+    if (this.digits.isConnected) return this.unanswered && this.unanswered === this.digits.value && this.find(this.unanswered);
     if (this.code) await this.find(this.code);
     else this.ask();
     if (this.asked) this.showNotice(`You cannot join as ${this.asked}. Add a letter to your name.`);
@@ -60,11 +61,13 @@ export class Join {
 
   /** find asks the server for the seats of the class with this code. */
   async find(code) {
-    let response;
-    try {
-      response = await fetch(`join/${code}`, { cache: "no-store" });
-    } catch {
-      return this.ask("The server did not respond. Type the code again.");
+    this.unanswered = "";
+    const response = await fetch(`join/${code}`, { cache: "no-store" }).catch(() => null);
+    if (!response || response.status >= 500) { // a proxy answers so while the class is stopped
+      if (!this.digits.isConnected) this.ask();
+      this.showNotice("");
+      this.unanswered = this.digits.value = code;
+      return this.lost(true);
     }
     if (response.status === ENDED) return this.joined();
     const answer = await response.json().catch(() => ({}));
@@ -81,8 +84,7 @@ export class Join {
     const response = await fetch(`join/${this.code}`, { cache: "no-store" }).catch(() => null);
     const answer = response?.ok && await response.json().catch(() => null);
     if (answer && this.places.isConnected) this.show(answer);
-    if (response?.status === ENDED) this.joined();
-    if (response?.status === 404) this.ask("Type the code shown on the projector.");
+    if (response?.status === 404 && this.places.isConnected) this.ask("Type the code shown on the projector.");
   }
 
   show({ rooms, next, closed }) {

@@ -2,7 +2,7 @@
 
 import { and, h, put, setText } from "../../../web/shared/dom.js";
 import { dialog } from "../../../web/shared/dialog.js";
-import { Part } from "./shared.js";
+import { Part, sendOnce } from "./shared.js";
 
 const MINUTES_LEFT = [20, 15, 10, 5, 2]; // the times to choose from, in minutes before the end
 
@@ -10,6 +10,7 @@ export class News {
   constructor(desk) {
     this.desk = desk;
     this.text = h("textarea", { "aria-label": "News", maxlength: 500, required: true });
+    this.sendText = sendOnce(this.text, (body) => desk.send("news", body));
     this.to = new Part(h("select", { "aria-label": "To" }), (places) => places.map(({ to, name }) => h("option", { value: to }, `To ${name}`)));
     this.when = h("select", { "aria-label": "When" }, h("option", { value: "" }, "Now"), MINUTES_LEFT.map((m) => h("option", { value: m * 60 }, `${m} min left`)));
     this.prepared = new Part(h("p.sub.line"), (prepared) => {
@@ -55,9 +56,8 @@ export class News {
       }))));
   }
 
-  async send(e) {
+  send(e) {
     e.preventDefault();
-    const text = this.text.value;
-    if (await this.desk.send("news", { to: this.to.el.value, text, seconds: Number(this.when.value) || undefined }) && this.text.value === text) this.text.value = "";
+    this.sendText({ to: this.to.el.value, seconds: Number(this.when.value) || undefined });
   }
 }

@@ -3,7 +3,7 @@
 import { and, h, put, setText } from "../../../web/shared/dom.js";
 import { follow } from "./follow.js";
 import { claimPart, Join } from "./join.js";
-import { Clock, Part, postConfirmed, ready } from "./shared.js";
+import { Clock, Part, postConfirmed, ready, sendOnce } from "./shared.js";
 import { Table } from "./table.js";
 
 const TABS = { text: "Terms", brief: "Brief", notes: "Notes", story: "Story" };
@@ -17,6 +17,7 @@ class Seat {
     this.notice = h("p.notice", { role: "status", hidden: true });
     this.ended = h("p.notice", { role: "status", hidden: true }, "The class has ended.");
     this.machine = h("p.notice", { role: "status", hidden: true });
+    this.repair = h("p.notice.good", { role: "status", hidden: true });
     this.claim = claimPart((body) => this.send("seat/claim", body));
     this.table = new Table(this);
     this.news = new Part(h("div", { "aria-live": "polite" }), ({ text }) => text && h("p.card.news", {}, h("b", {}, "News"), h("span", {}, text),
@@ -35,7 +36,8 @@ class Seat {
       h("span", {}, words, " ", { notes: this.unread, text: this.fresh }[id]))));
     this.parts = { text: [this.news.el, this.table.el], brief: [this.brief.el, h("div.column", {}, h("button.btn.main", { type: "button", onclick: () => this.open("text") }, "See the plan and try values"), this.hand, this.aboutHand)], notes: this.notes.el, story: this.story.el };
     this.body = h("div.body");
-    this.el = h("div.seat", {}, h("header.head", {}, h("div", {}, this.name, this.who), this.clock.el), this.ended, this.offline, this.claim.el, this.machine, this.notice, h("main", {}, this.body, this.table.acts.el), this.tabs);
+    this.el = h("div.seat", {}, h("header.head", {}, h("div", {}, this.name, this.who), this.clock.el),
+      this.ended, this.offline, this.claim.el, this.machine, this.repair, this.notice, h("main", {}, this.body, this.table.acts.el), this.tabs);
     this.open("text");
   }
 
@@ -68,6 +70,7 @@ class Seat {
     for (const el of [this.clock.el, this.hand, this.aboutHand]) el.hidden = Boolean(state.ended);
     this.machine.hidden = !state.machine;
     setText(this.machine, state.machine ?? "");
+    this.showRepair(before, state);
     this.table.show(state);
     this.brief.show({ ...brief, limits: state.limits ?? [] });
     setText(this.hand, state.hand ? "Lower your hand" : "Raise your hand");
@@ -78,6 +81,19 @@ class Seat {
     this.story.show([...story, ...news.map((n) => ({ ...n, text: `News: ${n.text}` }))].sort((a, b) => a.minute - b.minute));
     this.count();
     return !before;
+  }
+
+  /**
+   * showRepair says that the seat's outage has ended, until the student sends something.
+   * @param {any} before the state that the page has shown last, if any
+   * @param {any} state
+   */
+  showRepair(before, { machine, room, seat, clock, text }) {
+    const isSameSeat = before?.room === room && before.seat.id === seat.id;
+    if (machine || !isSameSeat || clock.phase === "over") this.repair.hidden = true;
+    else if (before.machine) this.repair.hidden = false;
+    const canVote = clock.phase === "talk" && text.open && !text.noVote;
+    setText(this.repair, canVote ? "Your node is back. Voting works again." : "Your node is back.");
   }
 
   /** forget makes all news and notes unread if this phone now shows another seat or class. */
@@ -116,6 +132,7 @@ class Seat {
   lost(lost) {
     this.offline.hidden = !lost || Boolean(this.state?.ended);
     setText(this.offline, lost ? "No connection. Trying again." : "");
+    if (lost) this.repair.hidden = true;
     for (const part of [this.table.el, this.table.acts.el, this.notes.send, this.hand]) part.disabled = lost;
   }
 
@@ -123,6 +140,7 @@ class Seat {
       succeeded. */
   send(address, body, yes) {
     this.say("");
+    this.repair.hidden = true;
     const sent = (this.last ?? Promise.resolve()).then(() => postConfirmed(address, body, yes)).catch((err) => this.say(err.message));
     this.last = sent;
     return sent.then(Boolean);
@@ -138,10 +156,10 @@ class Notes {
     this.to = new Part(h("select", { "aria-label": "To" }), (others) => [h("option", { value: "all" }, "To all"), others.map((c) => h("option", { value: c.id }, `To ${c.name}`))]);
     this.text = h("textarea", { "aria-label": "Your note", maxlength: 500, rows: 3, required: true });
     this.send = h("button.btn.main", {}, "Send");
-    this.form = h("form.card.column", { onsubmit: async (e) => {
+    const sendText = sendOnce(this.text, (body) => seat.send("seat/note", body));
+    this.form = h("form.card.column", { onsubmit: (e) => {
       e.preventDefault();
-      const text = this.text.value;
-      if (await seat.send("seat/note", { to: this.to.el.value, text }) && this.text.value === text) this.text.value = "";
+      sendText({ to: this.to.el.value });
     } }, this.text, h("div.row", {}, this.to.el, this.send));
     this.el = [this.about, this.list.el, this.form];
   }

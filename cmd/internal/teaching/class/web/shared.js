@@ -5,6 +5,10 @@ import { dialog } from "../../../web/shared/dialog.js";
 
 const RETRY_DELAY = 1000; // ms until a request without an answer is sent again
 
+/** What the teacher's pages say without a server after the end. The same command would start another class. */
+export const STOPPED_AFTER_END = "Parley is not responding. " +
+  "If it has stopped, look for discussion.html in the directory of the class, by default under parley-data.";
+
 /** post sends a request. If the server answers with a question, post throws an error. The field ask
     of this error has the question. */
 export async function post(address, body = {}) {
@@ -38,6 +42,25 @@ export async function postConfirmed(address, body, yes) {
     if (!err.ask) throw err;
     return await confirmed(err.ask, yes) ? post(address, { ...body, sure: true }) : null;
   }
+}
+
+/**
+ * sendOnce returns a function that sends the text of a field, and then empties the field. It ignores
+ * a request that is already on its way, as after a double tap.
+ * @param {HTMLTextAreaElement} field
+ * @param {(body: object) => Promise<unknown>} send resolves to a true value if the request succeeded
+ * @returns {(more: object) => Promise<void>} gets the other fields of the request
+ */
+export function sendOnce(field, send) {
+  const underWay = new Set();
+  return async (more) => {
+    const body = { ...more, text: field.value };
+    const key = JSON.stringify(body);
+    if (underWay.has(key)) return;
+    underWay.add(key);
+    const isSent = await send(body).finally(() => underWay.delete(key));
+    if (isSent && field.value === body.text) field.value = "";
+  };
 }
 
 const SPOKEN = [10, 5, 1]; // minutes before the end at which a screen reader says the time
