@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/meaning"
+	"github.com/parley-sim/parley/sim/report/meaning"
 )
 
 // This file remembers the vetoes that their capitals have not taken back, although the rules may have ended them.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/parley-sim/parley/node/agreed"
 	"github.com/parley-sim/parley/node/terms"
-	"github.com/parley-sim/parley/sim/internal/meaning"
+	"github.com/parley-sim/parley/sim/report/meaning"
 )
 
 // Drafts returns the draft of a version of a plan, or nil if it is not known.

@@ -49,7 +49,7 @@ var layers = []struct{ who, mustNotImport, why string }{
 	{"sim/report", "sim/analysis/...", "a report says what happened"},
 	{"sim/explain/account", "ours -node/terms -scenarios -scenarios/model -sim -sim/explain/replay -sim/observe/outages " +
 		"-sim/observe/keptout -sim/internal/quorum -sim/internal/deadline -sim/internal/veto -sim/internal/hold " +
-		"-sim/internal/meaning -node/support/terse",
+		"-sim/report/meaning -node/support/terse",
 		"every output words the account, so it words nothing"},
 	{"sim/explain/contrast", "ours -node/terms -scenarios -scenarios/model -sim -sim/explain/account -sim/internal/deadline",
 		"it compares two runs, and neither plays nor words them"},

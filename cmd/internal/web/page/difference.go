@@ -10,6 +10,7 @@ import (
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/sim/explain/account"
 	"github.com/parley-sim/parley/sim/explain/overview"
+	"github.com/parley-sim/parley/sim/report/meaning"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -50,7 +51,7 @@ func differenceOf(runs []*Run, films []filmRun) *difference {
 	}
 	var sides [2]*side
 	for i, run := range runs {
-		sides[i] = &side{Run: run, film: &films[i], words: films[i].words, read: reading{&run.Scenario.Charter, &runs[1-i].Scenario.Charter}}
+		sides[i] = &side{Run: run, film: &films[i], words: films[i].words, read: reading{run.Scenario, runs[1-i].Scenario, meaning.Keys{}}}
 		sides[i].label, sides[i].where = labelOf(run, runs)
 	}
 	all := pairsOf(sides)

@@ -3,18 +3,22 @@ package page
 import (
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
+	"github.com/parley-sim/parley/scenarios/model"
+	"github.com/parley-sim/parley/sim/report/meaning"
 )
 
 // Two files can give one term other kinds and units: 10 km is a choice unless the file declares or computes with it,
-// and a stored 10 can be kilometres or miles. So their values are compared as people read them.
+// and a stored 10 can be kilometres or miles. So their values are written out, and compared by their meaning.
 
 // reading rewrites the values of one run, so that they equal those of another run exactly if they read the same.
 // The results are only for comparison.
-type reading struct{ own, other *terms.Charter }
+type reading struct {
+	own, other *model.Scenario
+	keys       meaning.Keys
+}
 
 func (r reading) settings(all []terms.Setting) []terms.Setting {
 	all = slices.Clone(all)
@@ -42,84 +46,51 @@ func (r reading) move(m terms.Move) terms.Move {
 }
 
 func (r reading) value(term string, v terms.Value) terms.Value {
-	own, other := r.own.Term(term), r.other.Term(term)
-	switch {
-	case own == nil || other == nil:
-		return v
-	case v.Kind == terms.KindQuantity:
-		return measured(term, strings.TrimSpace(scenarios.WriteNumber(v.Quantity)+" "+own.Unit))
-	case v.Kind != terms.KindChoice:
+	own, other := r.own.Charter.Term(term), r.other.Charter.Term(term)
+	if own == nil || other == nil {
 		return v
 	}
-	label := own.Label(v)
-	if hasUntitled(other, v.Choice) { // a title that only one file gives is no other value
-		label = v.Choice
+	words := scenarios.WriteValue(v)
+	switch v.Kind {
+	case terms.KindQuantity:
+		words = strings.TrimSpace(v.Quantity.String() + " " + own.Unit)
+	case terms.KindChoice:
+		if words = own.Label(v); hasUntitled(other, v.Choice) { // a title that only one file gives is no other value
+			words = v.Choice
+		}
+		if other.Kind == terms.KindSet { // a list that is kept as words has lost its brackets
+			words = "[" + strings.Trim(words, "[]") + "]"
+		}
+		if other.Kind == terms.KindSet || other.Kind == terms.KindFlag {
+			if x, err := scenarios.NewWords(&r.other.Charter, nil).Value("", term, words); err == nil {
+				words = scenarios.WriteValue(x)
+			}
+		}
 	}
-	flag, notFlag := scenarios.ReadFlag(label)
-	switch {
-	case other.Kind == terms.KindFlag && notFlag == nil:
-		return terms.Flag(flag)
-	case other.Kind == terms.KindSet:
-		return setIn(label)
-	case other.Kind == terms.KindChoice && !strings.ContainsFunc(label, isOfUnit): // such as the versions 1.1 and 1.10
-		return terms.Choice(label)
+	key := r.key(term, words)
+	if r.declaresTwo(r.own, own, key) || r.declaresTwo(r.other, other, key) {
+		return terms.Choice(scenarios.ValueKey(words))
 	}
-	return measured(term, label)
+	return terms.Choice(key)
 }
 
-func isOfUnit(r rune) bool { return unicode.IsLetter(r) || r == '%' }
+// key is the same for all spellings of a value. The name of the term is no unit: "troops: 500" means 500 troops.
+func (r reading) key(term, words string) string {
+	if n, err := scenarios.ReadNumber(words, term); err == nil && !strings.HasPrefix(words, "0") { // 0600 can be a time of day
+		words = n.String()
+	}
+	return r.keys.Of(terms.Choice(words))
+}
+
+// declaresTwo reports whether a file lists two spellings as options of their own, such as the articles 1.1 and 1.10.
+func (r reading) declaresTwo(s *model.Scenario, t *terms.Term, key string) bool {
+	isOther := func(option string) bool { return r.key(t.ID, t.Label(terms.Choice(option))) != key }
+	return !s.InfersTerms && len(slices.DeleteFunc(slices.Clone(t.Options), isOther)) > 1
+}
 
 // hasUntitled reports whether a term has an option, and shows it without a title.
 func hasUntitled(t *terms.Term, option string) bool {
 	return slices.ContainsFunc(t.Options, func(x string) bool {
 		return scenarios.ValueKey(x) == scenarios.ValueKey(option) && t.Label(terms.Choice(x)) == x
 	})
-}
-
-// setIn reads a list of capitals that a file has kept as words.
-func setIn(list string) terms.Value {
-	var ids []string
-	for name := range strings.SplitSeq(list, ",") {
-		if name != "[]" {
-			ids = append(ids, scenarios.IDFrom(strings.TrimSpace(name)))
-		}
-	}
-	return terms.Set(ids...)
-}
-
-// measured returns one value for all spellings of a length of time, of a number with its unit, or of other words.
-func measured(term, written string) terms.Value {
-	number, unit, isNumber := splitUnit(written)
-	length, notLength := scenarios.ReadLength(written)
-	switch {
-	case notLength == nil && unit != "m": // more often metres than minutes
-		return terms.Span(length)
-	case !isNumber:
-		return terms.Choice(scenarios.ValueKey(written))
-	case singular(unit) == singular(scenarios.ValueKey(term)): // "troops: 500" needs no unit
-		unit = ""
-	}
-	return terms.Choice(number.String() + " " + singular(unit))
-}
-
-// splitUnit reads the longest number with which some words begin, such as "5k" in "5k troops".
-func splitUnit(written string) (n terms.Number, unit string, isNumber bool) {
-	for end := len(written); end > 0; end-- {
-		rest := written[end:]
-		followsDigit := unicode.IsDigit(rune(written[end-1])) && strings.IndexFunc(rest, isOfUnit) == 0
-		if rest != "" && rest[0] != ' ' && !followsDigit {
-			continue
-		}
-		if n, err := scenarios.ReadNumber(written[:end]); err == nil {
-			return n, scenarios.ValueKey(strings.TrimSpace(rest)), true
-		}
-	}
-	return 0, "", false
-}
-
-func singular(unit string) string {
-	if len(unit) <= len("ms") {
-		return unit
-	}
-	return strings.TrimSuffix(unit, "s")
 }

@@ -22,6 +22,10 @@ var readAlike = [][]spelled{
 	{{"10 minutes", ""}, {"10min", "{duration: [10min, 14d]}"}},
 	{{"2 weeks", ""}, {"14d", ""}, {"14d", "{duration: [10min, 14d]}"}, {"14", "{quantity: 5..30, unit: days}"}},
 	{{"5k troops", ""}, {"5000", "{quantity: 0..9000, unit: troops}"}},
+	{{"5000", ""}, {"5k", ""}, {`"5,000"`, ""}, {"5 000", ""}, {"5k", "{quantity: 0..9000}"}, {"5k", "{choice: [5k, 6k]}"}},
+	{{"600", ""}, {"600", "{quantity: 0..9000}"}},
+	{{"0600", ""}, {`"0600"`, `{choice: ["0600", "1800"]}`}},
+	{{"2.125", ""}, {"2.1250", "{quantity: 0..9}"}},
 	{{"yes", ""}, {"true", ""}, {"true", "{flag: true}"}},
 	{{"no", ""}, {"false", "{flag: true}"}},
 	{{"UN", ""}, {"un", "{choice: [un, osce]}"}},
@@ -92,10 +96,15 @@ func TestRunsPartWhereTheirValuesReadDifferently(t *testing.T) {
 	}
 	km := run("10 km", "{quantity: 5..30, unit: km}")
 	titled := run("un", "{choice: {un: United Nations, osce: OSCE}}")
-	for _, d := range []*difference{compared(km, run("10 km", "")), compared(titled, run("un", "")), compared(titled, run("United Nations", ""))} {
+	for _, d := range []*difference{compared(km, run("10 km", "")), compared(titled, run("un", "")), compared(titled, run("United Nations", "")),
+		compared(run("5000", ""), run("5k", "")), compared(run("5k", ""), run(`"5,000"`, "")), compared(run("5k buffers", ""), run("5000", ""))} {
 		if !d.Same || d.Plan != "" {
 			t.Errorf("equal values: %+v", d)
 		}
+	}
+	const articles = `{choice: ["1.1", "1.10"]}`
+	if d := compared(run(`"1.1"`, articles), run(`"1.10"`, articles)); d.Same || d.Plan == "" {
+		t.Errorf("two options of one declared choice: %+v", d)
 	}
 	d := compared(km, run("10", "{quantity: 5..30, unit: miles}"))
 	if said := strings.ReplaceAll(d.Text, "\u00a0", " "); !strings.Contains(said, "(buffer: 10 miles)") || !strings.Contains(d.Parting, "other content") {

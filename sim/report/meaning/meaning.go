@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"unicode"
 
 	"github.com/parley-sim/parley/node/support/textfile"
 	"github.com/parley-sim/parley/node/terms"
@@ -45,7 +46,7 @@ func Read(words string) Meaning {
 		if n, err := scenarios.ReadNumber(amount); err == nil {
 			return Meaning{n.String(), rest}
 		}
-		canBeMetres := strings.HasSuffix(amount, "m")
+		canBeMetres := strings.TrimLeftFunc(amount, func(r rune) bool { return !unicode.IsLetter(r) }) == "m"
 		if d, err := scenarios.ReadLength(amount); err == nil && !canBeMetres {
 			return Meaning{d.String(), rest}
 		}
@@ -57,7 +58,7 @@ func Read(words string) Meaning {
 type Keys map[string]string
 
 // Of returns a key that is never empty, and is equal for values with the same [Meaning].
-// It also ignores case, spaces, thousands separators, and how yes and no are written.
+// It also ignores case, spaces, thousands separators, the plural of a unit, and how yes and no are written.
 func (k Keys) Of(v terms.Value) string {
 	if v.Kind != terms.KindChoice {
 		return string(v.Kind) + ":" + v.String()
@@ -66,6 +67,8 @@ func (k Keys) Of(v terms.Value) string {
 		m := Read(strings.ToLower(textfile.Plain(v.Choice)))
 		if flag, err := scenarios.ReadFlag(v.Choice); err == nil && m.amount == "" {
 			m.rest = strconv.FormatBool(flag)
+		} else if m.amount != "" && len(m.rest) > len("ms") {
+			m.rest = strings.TrimSuffix(m.rest, "s")
 		}
 		k[v.Choice] = m.amount + "|" + textfile.Fold(m.rest)
 	}
