@@ -2,6 +2,7 @@ package edit
 
 import (
 	"strings"
+	"unicode/utf8"
 
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 )
@@ -60,7 +61,8 @@ func (l *Places) commentsAbove(parent *syntax.Node, e syntax.Entry) (top int, fo
 	top = l.lineStart(start)
 	before := strings.TrimSpace(l.text[top:start])
 	if parent.Kind == syntax.List {
-		before = strings.TrimLeft(before, dashes)
+		_, size := utf8.DecodeRuneInString(before) // its own dash; a second one begins the list around it
+		before = strings.TrimLeft(before[:size], dashes) + before[size:]
 	}
 	if before != "" || e.Pos == l.root.Entries[0].Pos {
 		return top, false

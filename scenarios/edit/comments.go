@@ -8,7 +8,8 @@ import (
 	"github.com/parley-sim/parley/scenarios/internal/syntax"
 )
 
-// A comment belongs to the key or item on its line or, if it has a line of its own, to the next one. A new value
+// A comment belongs to the key or item on its line or, if it has a line of its own, to the next one: of
+// several that begin together, to the outermost. A comment after a lone dash belongs to its item. A new value
 // is written on one line, which has no room for comments. So if the old value has some, the new one gets a line for
 // each of its keys and items, and each of them gets the comments that it had.
 
@@ -23,21 +24,42 @@ type commented struct {
 	isUsed bool // the new value has it, too
 }
 
+// lineOwners has the parts of a value that the comments of each line can belong to.
+type lineOwners struct {
+	begin map[int][]*commented // those that begin in the line, the outermost first
+	end   map[int]*commented   // the innermost whose brackets close there
+}
+
 // commentedEntry returns an entry with the comments in a part of the text.
 func (l *Places) commentedEntry(e syntax.Entry, from, to int) *commented {
-	owners := map[int]*commented{} // by line
+	owners := lineOwners{map[int][]*commented{}, map[int]*commented{}}
 	root := outline(e, false, owners)
 	var above []string
+	var dash *commented // has the comments up to a dash whose item begins in a later line
 	line := e.From.Line
 	for text := range strings.Lines(l.text[from:to]) {
-		comment := ""
+		code, comment := strings.TrimSuffix(text, "\n"), ""
 		if found := l.commentsIn(from, from+len(text)); found != nil {
-			code := strings.TrimSuffix(strings.TrimSuffix(text, "\n"), found[0])
+			code = strings.TrimSuffix(code, found[0])
 			comment = code[len(strings.TrimRight(code, " \t")):] + found[0]
 		}
-		if owner := owners[line]; owner != nil {
-			owner.above, owner.beside, above = above, comment, nil
-		} else if comment != "" {
+		switch begun, ended := owners.begin[line], owners.end[line]; {
+		case begun != nil:
+			if dash != nil {
+				begun[0].above, begun[0].beside = dash.above, dash.beside
+				begun = begun[min(1, len(begun)-1):]
+			}
+			inner := begun[len(begun)-1]
+			begun[0].above = append(begun[0].above, above...)
+			if comment != "" {
+				inner.above, inner.beside = inner.comments(), comment
+			}
+			above, dash = nil, nil
+		case ended != nil && ended != root && comment != "":
+			ended.above = append(ended.above, strings.TrimSpace(comment))
+		case strings.TrimSpace(code) == "-" && dash == nil:
+			above, dash = nil, &commented{above: above, beside: comment}
+		case comment != "":
 			above = append(above, strings.TrimSpace(comment))
 		}
 		from, line = from+len(text), line+1
@@ -46,13 +68,16 @@ func (l *Places) commentedEntry(e syntax.Entry, from, to int) *commented {
 	return root
 }
 
-// outline lists the parts of an entry, and notes which of them owns the comment of each line.
-func outline(e syntax.Entry, isItem bool, owners map[int]*commented) *commented {
+// outline lists the parts of an entry, and notes their lines.
+func outline(e syntax.Entry, isItem bool, owners lineOwners) *commented {
 	c := &commented{name: e.Key, value: e.Value, isItem: isItem}
 	if isItem {
 		c.name = e.Value.Text
 	}
-	owners[e.Pos.Line] = c
+	owners.begin[e.Pos.Line] = append(owners.begin[e.Pos.Line], c)
+	if e.Value.Flow {
+		owners.end[e.To.Line] = c
+	}
 	switch n := e.Value; {
 	case e.Alias, n.Flow && n.Pos.Line == e.Pos.Line && e.To.Line == e.Pos.Line:
 	case n.Kind == syntax.Scalar && n.Pos.Line > e.Pos.Line: // like a list with one item
@@ -105,6 +130,9 @@ func (w layouter) counterpart(old *commented, parent *syntax.Node, e syntax.Entr
 	candidates, name := slices.DeleteFunc(slices.Clone(old.parts), func(c *commented) bool { return c.isUsed }), e.Key
 	switch {
 	case parent.Kind == syntax.List && e.Value.Kind != syntax.Scalar:
+		if isLastSide := len(candidates) == 1 && len(old.parts) == len(parent.Entries) && e.Value.Kind == syntax.List; isLastSide {
+			return take(candidates[0])
+		}
 		return take(mostAlike(candidates, e.Value))
 	case parent.Kind == syntax.List: // it can come from another list, such as the other side of a partition
 		name = e.Value.Text
@@ -129,6 +157,7 @@ func take(c *commented) *commented {
 }
 
 // mostAlike returns the item that shares the most words with a list or a mapping, or nil if none shares any.
+// Of two such items it takes the shorter: a side of a partition with one capital shares no more than that.
 func mostAlike(items []*commented, n *syntax.Node) (best *commented) {
 	words, most := map[string]bool{}, 0
 	n.Each(func(part *syntax.Node) { words[part.Text] = part.Kind == syntax.Scalar })
@@ -139,11 +168,20 @@ func mostAlike(items []*commented, n *syntax.Node) (best *commented) {
 				shared++
 			}
 		})
-		if item.value.Kind == n.Kind && shared > most {
+		isShorter := best != nil && shared == most && len(item.value.Entries) < len(best.value.Entries)
+		if item.value.Kind == n.Kind && (shared > most || isShorter) {
 			best, most = item, shared
 		}
 	}
 	return best
+}
+
+// gainsComments reports whether a list has an item that had comments in another list.
+func (w layouter) gainsComments(n *syntax.Node) bool {
+	others := slices.DeleteFunc(w.old.unused(), func(c *commented) bool { return !c.isItem || c.comments() == nil })
+	return n.Kind == syntax.List && slices.ContainsFunc(n.Entries, func(e syntax.Entry) bool {
+		return slices.ContainsFunc(others, func(c *commented) bool { return c.isCalled(e.Value.Text) })
+	})
 }
 
 // value returns what follows the colon or the dash of an entry, and the lines below that, which are not indented yet.
@@ -156,7 +194,7 @@ func (w layouter) value(old *commented, e syntax.Entry, inFlow bool, comma strin
 			return old.beside, append(item.above, text+comma+item.beside)
 		}
 	}
-	if len(n.Entries) == 0 || !old.hasCommentedParts() {
+	if len(n.Entries) == 0 || !old.hasCommentedParts() && !w.gainsComments(n) {
 		return " " + text + comma + old.beside, nil
 	}
 	if inFlow = inFlow || old.value.Flow; !inFlow {
@@ -180,10 +218,8 @@ func (w layouter) entries(old *commented, n *syntax.Node, inFlow bool) (lines []
 			lines = append(lines, key+":"+rest)
 		case inFlow:
 			lines = append(lines, strings.TrimSpace(rest))
-		case rest == "": // the first key or item follows the dash, and its comments come before that
-			first := slices.IndexFunc(below, func(line string) bool { return line[0] != '#' })
-			lines = append(append(lines, below[:first]...), "- "+below[first])
-			below = below[first+1:]
+		case rest == "" && below[0][0] != '#': // the first key or item follows the dash
+			lines, below = append(lines, "- "+below[0]), below[1:]
 		default:
 			lines = append(lines, "-"+rest)
 		}
