@@ -35,7 +35,7 @@ func (f *File) Reduced(seed int64, script []model.Step) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	changed, err := Steps{small, edit.Locate("", []byte(small.Text))}.WithoutIdleRepairs(f)
+	changed, err := Steps{small, edit.Locate("", []byte(small.Text))}.withoutIdleRepairs(f)
 	if err != nil {
 		return nil, err
 	}

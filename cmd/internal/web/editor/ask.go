@@ -29,7 +29,7 @@ type Ways struct {
 // Way is one way to another outcome: a change of the file, or several changes together.
 type Way struct {
 	Sentence string `json:"sentence"` // the end of a sentence: "… South had consented."
-	Text     string `json:"text"`     // the file with the change; "" if the open exercise does not allow it
+	Text     string `json:"text"`     // the file with the change; "" if the open exercise or [Engine.checkRuns] would refuse it
 }
 
 const (
@@ -73,13 +73,23 @@ func (e *Engine) why(ctx context.Context, q *question, progress func(any)) (*Way
 			changes = append(changes, change.Text)
 		}
 		way := Way{Sentence: "… " + wording.Clean(strings.Join(changes, " and ")) + "."}
-		if q.allows(flip.File) {
+		if q.allows(flip.File) && e.wouldRun(ctx, q, flip.File) {
 			way.Text = flip.File
 		}
 		w.Ways = append(w.Ways, way)
 	}
 	progress(w)
 	return w, nil
+}
+
+// wouldRun reports whether the page would play another text. A change can make a refused veto, or a missing format, matter.
+func (e *Engine) wouldRun(ctx context.Context, q *question, text string) bool {
+	changed := &question{Text: text}
+	changed.read(&readings{origin: q.readings.origin}) // so that the page's own readings stay cached
+	if q.lesson == nil {
+		e.checkRuns(ctx, changed)
+	}
+	return changed.s != nil
 }
 
 // Analysis says who can block a plan, and which texts all capitals would accept. For the texts, a

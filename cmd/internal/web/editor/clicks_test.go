@@ -268,23 +268,6 @@ func TestADraftKeepsTheObligations(t *testing.T) {
 	wantParts(t, "the obligations", fmt.Sprint(lastIn(ask(t, e, "board", object{"text": text, "plan": plan})["frames"])), "Open the road", "!-draft")
 }
 
-func TestApplyPutsOtherTermsIntoADraft(t *testing.T) {
-	const script = "plans: {truce: {terms: {zone: thin, guards: true}}, heir: {based_on: truce}}\nscript:\n  - {at: day 1, propose: truce, by: isle}\n" +
-		"  - {at: day 1, amend: truce, set: {zone: wide}, by: isle}\n  - {at: day 2, object: truce, by: north}\n"
-	for old, c := range map[string][2]string{
-		"zone: wide}, by": {"zone: middle}, by", "terms: {zone: middle}"},
-		"guards: true":    {"guards: false", "terms: {guards: false, zone: wide}"},
-	} {
-		text := entangledHead + script
-		answer := ask(t, newEngine(), "edit", object{"text": text, "change": object{"plan": "truce", "file": strings.Replace(text, old, c[0], 1)}})
-		got := fmt.Sprint(answer["text"])
-		if !slices.Equal(history(t, parsed(t, []byte(got))), history(t, parsed(t, []byte(text)))) || answer["plan"] != "draft-3" {
-			t.Errorf("%s has changed the history, or opens %v:\n%s", c[0], answer["plan"], got)
-		}
-		wantParts(t, c[0], got, c[1], "!draft-4")
-	}
-}
-
 // amendingExercise returns a teacher's exercise that allows only one amendment.
 func amendingExercise(t *testing.T) *exercises.Lesson {
 	t.Helper()

@@ -22,7 +22,7 @@ import (
 
 // Change is one change of the file: a capital proposes a plan, a term gets another value, a party
 // gets a position, a machine or the line between two machines gets a fault, or somebody has filled in
-// a sheet of the form. Outside an exercise, other values always go into a private draft.
+// a sheet of the form. Outside an exercise, the values of Term and Set go into a private draft.
 type Change struct {
 	Propose bool `json:"propose"` // propose Plan or the first plan of the file, or a new one if the file has none
 	Draft   bool `json:"draft"`   // add a working text that is based on Plan, and propose it
@@ -40,7 +40,7 @@ type Change struct {
 	Party    string `json:"party"`    // with Term and Value: the id of the capital whose position on this value changes
 	Position string `json:"position"` // "unknown", "accepts", "refuses", "needs" or "unsure"
 
-	File string `json:"file"` // the whole new text, such as that of a [Way]
+	File string `json:"file"` // the text of a [Way]; it is taken as it is, since only that text was tested
 
 	Fault    string   `json:"fault"`    // of a machine: "crash" or "restart"; of a line: "cut", "heal", "slow" or "drop" (it loses messages)
 	Capitals []string `json:"capitals"` // the id of the capital whose machine has the fault, or the ids of the two capitals that the line connects
@@ -61,6 +61,8 @@ func (e *Engine) answerEdit(ctx context.Context, q *question, progress func(any)
 	var err error
 	f, plan := q.file(), ""
 	switch c.Plan, q.paper = strings.CutPrefix(c.Plan, paperTab); {
+	case c.File != "":
+		f.replace(c.File)
 	case c.Sheet != "":
 		err = changeForm(q.s, f, c)
 	case c.Propose:
@@ -112,10 +114,6 @@ func (e *Engine) editPlan(ctx context.Context, q *question, progress func(any)) 
 		plan, err = discard(end, f, c.Plan)
 	case c.Party != "":
 		err = setPosition(end, f, c)
-	case c.File != "" && q.lesson != nil:
-		f.replace(c.File)
-	case c.File != "":
-		plan, err = e.takeFile(ctx, end, f, c.File, c.Plan)
 	case q.lesson != nil:
 		f, err = q.pressInExercise(ctx, end, c.Plan, values)
 	default:
@@ -198,6 +196,9 @@ func readValue(s *model.Scenario, term, typed string) (string, error) {
 	if typed == "" {
 		return "", nil
 	}
+	if err := checkLasting(s, term, strings.Trim(typed, `"' `)); err != nil {
+		return "", err
+	}
 	words, doubtful := scenarios.NewWords(&s.Charter, s.Plans), false
 	words.Doubt = func(string) { doubtful = true }
 	v, err := words.Value("this value", term, typed)
@@ -205,6 +206,18 @@ func readValue(s *model.Scenario, term, typed string) (string, error) {
 		return scenarios.WriteText(strings.Trim(typed, `"' `)), err
 	}
 	return scenarios.WriteValue(v), err
+}
+
+// checkLasting applies [scenarios.CheckLasting] to what is typed for a term. The parser sees only its rewritten form.
+func checkLasting(s *model.Scenario, term string, typed ...string) error {
+	for i := range s.Plans {
+		for _, value := range typed {
+			if err := scenarios.CheckLasting(&s.Plans[i].Draft, term, value); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // setValues writes other values for terms of a plan where the file has them. No other plan changes:

@@ -218,7 +218,7 @@ func (e *formEditor) writeTerm(id string) error {
 		return errors.New("the term has no name; fill in the “Name” field")
 	}
 	a, err := readValues(values, old)
-	if err != nil {
+	if err := cmp.Or(checkLasting(e.s, id, betweenItems.Split(values, -1)...), err); err != nil {
 		return err
 	}
 	first := cmp.Or(a.Rows[0].Value, scenarios.WriteNumber(a.Min))

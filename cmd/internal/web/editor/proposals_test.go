@@ -140,39 +140,6 @@ func TestACounterProposalCopiesTheTerms(t *testing.T) {
 	}
 }
 
-func TestApplyingASuggestedChange(t *testing.T) {
-	const (
-		head = truceHead + "plans: {truce: {terms: {zone: wide, guards: un}}}\n" + truceScript +
-			"  - {when: {recorded: veto}, after: 1d, amend: truce, set: {zone: thin}, by: south}\n"
-		crash       = "  - {at: day 2, crash: south}\n"
-		restart     = "  - {at: day 7, restart: south}\n"
-		restartBoth = "  - {at: day 7, restart: [south, isle]}\n"
-		isolate     = "  - {at: day 2, isolate: south}\n"
-		heal        = "  - {at: day 7, heal: everything}\n"
-	)
-	for _, c := range []struct{ faults, old, now, want string }{
-		{crash + restart, crash, "", "!restart"},
-		{crash + "  - {at: day 6..day 8, restart: south}\n", crash, "", "!restart"},
-		{crash + restart + "  - {at: day 8, crash: south}\n", crash, "", "!restart"},
-		{crash + restart + "  - {at: day 8, crash: south}\n  - {at: day 9, restart: south}\n", crash, "", "day 9, restart"},
-		{crash + "  - {at: day 3, crash: isle}\n" + restartBoth, crash, "", "restart: isle}"},
-		{"  - {at: day 3, crash: [south, isle]}\n" + restartBoth, "crash: [south, isle]", "crash: isle", "restart: isle}"},
-		{isolate + heal, isolate, "", "!heal"},
-		{isolate + "  - {at: day 3, isolate: isle}\n" + heal, isolate, "", "heal"},
-		{crash + heal, crash, "", "heal"}, // it ended nothing before, either
-		{"", "veto: truce", "consent: truce", "!title"},
-		{"", "guards: un", "guards: none", "based_on: truce, working: true, terms: {guards: none, zone: thin}"},
-	} {
-		text := head + c.faults
-		change := object{"plan": "truce", "file": strings.Replace(text, c.old, c.now, 1)}
-		answer, err := try(t, newEngine(), "edit", object{"text": text, "change": change})
-		if err != nil {
-			t.Fatalf("%v: %v", c, err)
-		}
-		wantParts(t, fmt.Sprint(c), answer["text"].(string), c.want)
-	}
-}
-
 func TestChoosingRivalsChangesNoOtherRivalry(t *testing.T) {
 	e := newEngine()
 	for seed, plans := range []string{

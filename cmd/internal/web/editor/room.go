@@ -19,8 +19,8 @@ import (
 // makeRoom moves the horizon and widens a term's declaration, if a gesture goes beyond them. It says what it has done.
 func (q *question) makeRoom(g *faultfile.Gesture) (note string, err error) {
 	at := q.timeOf(g).RoundedUp()
-	if q.lesson != nil {
-		return "", nil
+	if err := checkLasting(q.s, g.Term, g.Value); err != nil || q.lesson != nil {
+		return "", err
 	}
 	f := q.file()
 	if at > q.s.Longest() && !q.s.RunsOn {

@@ -61,8 +61,10 @@ func valuesText(w wording.Words, t *terms.Term) string {
 	return cmp.Or(strings.Join(valueLines(w, t), " · "), "a duration")
 }
 
-// length matches "30" and "90 days".
-var length = regexp.MustCompile(`(?i)^\d{1,5}( (?:hour|day|week|month|year)s?)?$`)
+var (
+	length       = regexp.MustCompile(`^\d{1,5}( ?\pL+)?$`) // "30", "90 days" or "6mo"
+	betweenItems = regexp.MustCompile(`,? or |, |\n`)
+)
 
 // readValues reads the values that a user has written for a term, one a line. A line is never
 // split, unless it is "yes or no" or a list of lengths. Values that the term old has keep their ids.
@@ -85,7 +87,7 @@ func readValues(s string, old *terms.Term) (*positions.Article, error) {
 			a.Kind, a.Min, a.Max, a.Step, a.Unit, a.Rows = terms.KindQuantity, x.From, x.To, x.Step, x.Unit, []positions.Row{{From: x.From, To: x.To}}
 			return a, nil
 		}
-		items = regexp.MustCompile(`,? or |, `).Split(lines[0], -1)
+		items = betweenItems.Split(lines[0], -1)
 	}
 	switch lengths := readLengths(items); {
 	case isAsItWas:
@@ -131,10 +133,10 @@ func readLengths(items []string) []positions.Row {
 		}
 		unit = cmp.Or(m[1], unit)
 		d, err := scenarios.ReadLength(strings.TrimSuffix(item, m[1]) + unit)
-		if err != nil {
+		if canBeMetres := unit == "m"; err != nil || canBeMetres {
 			return nil
 		}
-		rows[i] = positions.Row{Label: d.Words(), Value: d.String()}
+		rows[i] = positions.Row{Label: d.Words(), Value: scenarios.WriteValue(terms.Span(d))}
 	}
 	return rows
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/parley-sim/parley/sim/mediation/feasible"
 )
 
-// A tabled paper never changes. What the page tries goes into a working text, which the page calls a private
+// No click on a value changes a tabled paper. What it tries goes into a working text, which the page calls a private
 // draft: see drafts.go.
 
 // isTabled reports whether a plan was proposed as a paper.
@@ -168,25 +168,6 @@ func discard(c *recap.Conference, f *sourceFile, plan string) (string, error) {
 func baseOf(f *sourceFile, plan string) string {
 	_, base := f.find("plans", plan, "based_on")
 	return strings.Trim(base, `"'`)
-}
-
-// removeIdleRepairs removes from a changed file the steps that ended the faults which it no longer has.
-func removeIdleRepairs(c *recap.Conference, f *sourceFile) error {
-	s, err := f.parse()
-	if err != nil {
-		return err
-	}
-	steps := faultfile.Steps{File: &faultfile.File{Text: f.text, Scenario: s}, Places: f.places()}
-	changed, err := steps.WithoutIdleRepairs(&faultfile.File{Scenario: c.Scenario})
-	if err != nil {
-		return err
-	}
-	kept, err := changed.KeepTimes(s.Seed)
-	if err != nil {
-		return err
-	}
-	f.replace(kept.Text)
-	return nil
 }
 
 // saidText returns the text of a plan without the amendments of bargainers.

@@ -59,7 +59,7 @@ func TestPaperNeverChanges(t *testing.T) {
 			tabs := objects(ask(t, e, "board", object{"text": text})["tabs"])
 			tab := tabs[r.IntN(len(tabs))]
 			name, change := "edit", object{"plan": tab["plan"]}
-			what := []string{"press", "press", "leave out", "bargain", "draft", "table", "discard", "file"}[r.IntN(8)]
+			what := []string{"press", "press", "leave out", "bargain", "draft", "table", "discard"}[r.IntN(7)]
 			switch what {
 			case "press":
 				change["set"] = []object{{"a": "y"}, {"a": "z", "c": "12"}, {"b": "false"}}[r.IntN(3)]
@@ -67,8 +67,6 @@ func TestPaperNeverChanges(t *testing.T) {
 				change["set"] = object{"b": ""}
 			case "bargain":
 				name = "bargain"
-			case "file":
-				change["file"] = strings.Replace(text, "c: 5}", "c: 15}", 1)
 			default:
 				change[what] = true
 			}
@@ -90,7 +88,7 @@ func TestPaperNeverChanges(t *testing.T) {
 			tabled = now
 		}
 	}
-	for _, what := range []string{"presstrue", "pressfalse", "leave outtrue", "bargaintrue", "drafttrue", "tablefalse", "discardtrue", "filetrue"} {
+	for _, what := range []string{"presstrue", "pressfalse", "leave outtrue", "bargaintrue", "drafttrue", "tablefalse", "discardtrue"} {
 		if done[what] == 0 {
 			t.Errorf("%s was never done: %v", what, done)
 		}

@@ -165,6 +165,7 @@ export class WhatIf {
    */
   async apply(text) {
     const before = this.hooks.text();
+    this.parts?.view.columns[0].pin(); // with its new outcome, another plan could be drawn first
     await this.hooks.take(text);
     if (this.hooks.text() === before) return;
     this.lastKept = this.hooks.text();
