@@ -122,7 +122,7 @@ func TestApplyGivesTheOutcomeThatItsAdviceNames(t *testing.T) {
 		}
 	}
 	applied := map[string]int{}
-	for seed := range max(8, depth.Cases(uint64(40))) {
+	for seed := range max(16, depth.Cases(uint64(40))) {
 		r := rand.New(rand.NewPCG(seed, 3))
 		text, plan := drawTruce(r), "truce"
 		if seed%4 == 3 {
