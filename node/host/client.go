@@ -28,9 +28,11 @@ type Client struct {
 
 	identity *identity.Identity // the keys and certificates of the client's own capital
 	capitals sync.Map           // the ids of the capitals, by the address of their interface; both are strings
-	others   map[string]string  // see UseKeysOf: the folders with the keys of other capitals, by their ids
 	folders  map[string]*Config // see StayIn: the settings, by the capitals' ids
-	local    map[string]*Config // all settings that the client was given, by the capitals' ids; they say which nodes are paused
+
+	mu     sync.Mutex         // AddNewcomers adds to these maps while requests are under way
+	others map[string]string  // see UseKeysOf: the folders with the keys of other capitals, by their ids
+	local  map[string]*Config // all settings that the client has, by the capitals' ids; they say which nodes are paused
 }
 
 // dialTime is the time limit for each of two steps: the connection to a capital, and the TLS
@@ -92,7 +94,9 @@ func (c *Client) UseKeysOf(configs []*Config) {
 
 // IsPaused reports whether a capital's node is known to be paused. That needs its folder: see [Client.UseKeysOf].
 func (c *Client) IsPaused(capital string) bool {
+	c.mu.Lock()
 	config := c.local[capital]
+	c.mu.Unlock()
 	return config != nil && config.Paused()
 }
 
@@ -113,7 +117,10 @@ func (c *Client) dial(ctx context.Context, network, address string) (net.Conn, e
 	ctx, cancel := context.WithTimeout(ctx, dialTime)
 	defer cancel()
 	keys := c.identity
-	if folder, found := c.others[capital.(string)]; found {
+	c.mu.Lock()
+	folder, found := c.others[capital.(string)]
+	c.mu.Unlock()
+	if found {
 		if own, err := identity.Open(folder, nil); err == nil && own.Check() == nil {
 			keys = own
 		}
@@ -176,6 +183,25 @@ func (c *Client) AddNewcomers(ctx context.Context) {
 		if v.API != "" && !v.Expelled && !slices.ContainsFunc(c.Peers, func(p Peer) bool { return p.Capital == v.ID }) {
 			_, _ = c.AddPeer(v.ID, v.API) // after an error, the capital is left out
 		}
+		if len(c.local) > 1 && c.local[v.ID] == nil && !v.Expelled {
+			c.addSettingsOf(v.ID)
+		}
+	}
+}
+
+// addSettingsOf treats a newcomer like the capitals whose settings the client was given, if its folder is beside theirs.
+func (c *Client) addSettingsOf(capital string) {
+	configs, _, _ := ReadableConfigs(conferenceAround(c.local[c.identity.Capital()].folder)) // after an error, there are none
+	i := slices.IndexFunc(configs, func(x *Config) bool { return x.Capital == capital })
+	if i < 0 {
+		return
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.local[capital] = configs[i]
+	if len(c.others) > 0 {
+		c.others[capital] = configs[i].IdentityFolder()
+		c.HTTP.CloseIdleConnections() // one to the newcomer can have another capital's certificate
 	}
 }
 

@@ -16,9 +16,9 @@ import (
 // What a page can run. No flag here names a file, an address or another cluster.
 var (
 	pageRepairs  = []string{"restart", "resume", "heal"}
-	pageCommands = append([]string{"propose", "amend", "consent", "object", "veto", "call", "crash", "pause", "isolate", "skip"},
+	pageCommands = append([]string{"propose", "amend", "consent", "object", "veto", "call", "extend", "crash", "pause", "isolate", "skip"},
 		pageRepairs...)
-	pageFlags = []string{"set", "drop", "citing", "replaces", "rival-of", "version", "as"}
+	pageFlags = []string{"set", "drop", "citing", "replaces", "rival-of", "for", "version", "as"}
 )
 
 // pageCommand is a command line whose parts are told apart, so that no text can become a flag.

@@ -183,16 +183,20 @@ func guardPage(host, path string, inner http.Handler) http.Handler {
 // show returns the handler of a page with the moves that catchUp reads. It starts goroutines that
 // update the page until ctx ends.
 func show(ctx context.Context, c *host.Client, live *page.Live, typed page.Typed, work *sync.WaitGroup) (http.Handler, error) {
-	capitals := c.Interfaces(c.Sources(ctx)...)
-	last, err := catchUp(ctx, capitals, live)
+	sources := c.Sources(ctx)
+	last, err := catchUp(ctx, c.Interfaces(sources...), live)
 	if err != nil {
 		return nil, err
 	}
 	if typed.Notes != nil {
 		live.SetTyped(typed)
 	}
-	work.Go(func() { follow(ctx, capitals, live, last) })
-	work.Go(func() { watch(ctx, c, live, "Run "+advice.CommandOn("status", "", typed.Flags...)) })
+	moves := &follower{client: c, live: live, sources: sources, last: last}
+	moves.start(ctx)
+	work.Go(func() {
+		watch(ctx, c, live, moves, "Run "+advice.CommandOn("status", "", typed.Flags...))
+		moves.stop()
+	})
 	return live.Handler(), nil
 }
 
@@ -213,29 +217,8 @@ func catchUp(ctx context.Context, capitals *api.Client, live *page.Live) (last u
 	return last, nil
 }
 
-// follow puts new moves on the page until ctx ends. The parameter "last" is the number of the last
-// move that the page has already.
-func follow(ctx context.Context, capitals *api.Client, live *page.Live, last uint64) {
-	for ctx.Err() == nil {
-		for e, err := range capitals.Follow(ctx, last) {
-			if err != nil {
-				break // try again after a pause, unless ctx has ended
-			}
-			if e.HistoryChange != nil { // for example, the conference was restored from a backup that lacks the last moves
-				live.RemoveAfter(e.HistoryChange.After)
-				last = e.HistoryChange.After
-			}
-			if e.Move != nil {
-				live.Move(e.Move)
-				last = e.Sequence
-			}
-		}
-		host.Pause(ctx, pollPause)
-	}
-}
-
 // watch updates the state of the machines on the page until ctx ends. For seeStatus, see showNetwork.
-func watch(ctx context.Context, c *host.Client, live *page.Live, seeStatus string) {
+func watch(ctx context.Context, c *host.Client, live *page.Live, moves *follower, seeStatus string) {
 	var clock host.Skip                    // the furthest that a node has told
 	clock.Seconds = skippedSeconds(ctx, c) // or the first round would be dated before the skip
 	for round := 0; ctx.Err() == nil; round++ {
@@ -249,6 +232,7 @@ func watch(ctx context.Context, c *host.Client, live *page.Live, seeStatus strin
 				return
 			}
 			showMembers(live, network, clock.Now())
+			moves.include(ctx, network.Running)
 		}
 		skipped := showStatus(ctx, c, live, clock.Now)
 		if live.ReadNotes() != noted {
@@ -288,11 +272,15 @@ func showStatus(ctx context.Context, c *host.Client, live *page.Live, now func()
 		all.Go(func() {
 			asked, cancel := context.WithTimeout(ctx, pollTimeout)
 			defer cancel()
+			if c.IsPaused(peer.Capital) { // a request on an old connection would hang
+				live.SetStatus(peer.Capital, page.Machine{Paused: true}, now())
+				return
+			}
 			s, err := c.Interfaces(peer).Status(asked)
 			if ctx.Err() != nil {
 				return
 			}
-			m := page.Machine{}
+			m := page.Machine{Paused: c.IsPaused(peer.Capital)} // the pause can have come during the request
 			if err == nil {
 				m = page.Machine{Answers: true, Role: s.State, RaftTerm: s.RaftTerm, Leader: s.Leader,
 					LastIndex: s.LastIndex, Applied: s.Sequence, DiskError: s.StorageError != ""}
@@ -323,7 +311,7 @@ func showNetwork(ctx context.Context, c *host.Client, live *page.Live, network *
 	}
 	for _, id := range network.Down {
 		if !slices.ContainsFunc(c.Peers, func(p host.Peer) bool { return p.Capital == id }) { // its address is not known yet
-			live.SetStatus(id, page.Machine{}, now())
+			live.SetStatus(id, page.Machine{Paused: c.IsPaused(id)}, now())
 		}
 	}
 	live.SetNetwork(network, now())

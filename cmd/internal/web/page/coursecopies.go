@@ -6,14 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
 	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim"
 	"github.com/parley-sim/parley/sim/explain/copies"
 	"github.com/parley-sim/parley/sim/observe/raftlogs"
 	"github.com/parley-sim/parley/sim/report/wording"
-	"github.com/parley-sim/parley/sim/text"
 )
 
 // planText is one version of a plan.
@@ -25,7 +23,6 @@ type planText struct {
 
 	Provisions []string `json:"provisions,omitempty"`
 	Replaces   string   `json:"replaces,omitempty"` // the agreements that it would end, in words, for a live page
-	Rivals     string   `json:"rivals,omitempty"`   // likewise, the rivals that it names
 
 	Terms [][3]string `json:"terms,omitempty"` // the id, the name and the value of each, for the form of a live page
 
@@ -83,7 +80,7 @@ func (p *plotter) addTexts(history copies.History, w wording.Words) {
 			whole := w.WholeDraft(d)
 			t.Articles, t.Provisions = append(t.Articles, whole.Articles...), whole.Provisions
 			if p.live {
-				t.Replaces, t.Rivals = w.Replaced(d), text.Join(terse.Each(d.RivalOf, w.Plan), "and")
+				t.Replaces = w.Replaced(d)
 			}
 		}
 		if p.live {
@@ -168,7 +165,7 @@ func (l *Live) holdings() (all []holding) {
 			nodes[int(x[1])].stored = int(x[2])
 		}
 		for _, x := range part.Roles {
-			if x[2] == 0 || x[2] == expelledRole || x[2] == startingRole {
+			if isSilent(x[2]) {
 				nodes[int(x[1])].applied = -1
 			}
 		}

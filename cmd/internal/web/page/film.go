@@ -57,7 +57,7 @@ type filmRun struct {
 }
 
 // happenings says what has happened in a run. The page of a running conference gets several
-// happenings, one after another. Apart from Agreements and Course, each of them has only what is new.
+// happenings, one after another. Apart from Agreements, Course and Offers, each of them has only what is new.
 //
 // Each item of Logs says which entries a machine has stored in its Raft log, or removed from it.
 // The five numbers are the Raft time, the capital, the index of the first entry, the index of the
@@ -91,6 +91,7 @@ type happenings struct {
 
 	Agreements []filmAgreement `json:"agreements,omitempty"` // all agreements; a later list replaces an earlier one
 	Course     *course         `json:"course,omitempty"`     // all that the timeline draws; a later one replaces an earlier one
+	Offers     *offers         `json:"offers,omitempty"`     // likewise; only on a page with controls
 }
 
 // millis returns a duration in milliseconds, with at most three decimals.
@@ -263,7 +264,6 @@ type filmReach struct {
 	Blocked string `json:"blocked,omitempty"` // only on a live page: see Live.SetBlockedElection
 
 	Impaired  []int       `json:"impaired,omitempty"`   // only on a live page: who has a slow or lossy link
-	Paused    []int       `json:"paused,omitempty"`     // only on a live page: whose node does not answer because it is paused
 	NearLimit bool        `json:"near_limit,omitempty"` // only on a live page: moves may fail because of slow links
 	SetAside  []filmAside `json:"set_aside,omitempty"`  // only on a live page: see Live.SetDropped
 }

@@ -66,13 +66,22 @@ type Live struct {
 
 // Machine is the status of a capital's machine.
 type Machine struct {
-	Answers   bool   // the machine answers; if not, SetStatus ignores the other fields
+	Answers   bool   // the machine answers; if not, SetStatus ignores the other fields, except Paused
+	Paused    bool   // it does not answer because "parley pause" has frozen it
 	Role      string // Follower, Candidate, Leader or Shutdown
 	RaftTerm  uint64 // the last known Raft term; 0 if none is known
 	Leader    string // the id of the capital that leads, as far as the machine knows; "" if it knows no leader
 	LastIndex uint64 // the index of the last entry in its Raft log
 	Applied   uint64 // how many moves of the record its state machine has applied
 	DiskError bool   // a write to its disk has failed, and it has stored no move since
+}
+
+// code returns the machine's role, in the form of roleCode.
+func (m Machine) code() float64 {
+	if m.Paused {
+		return pausedRole
+	}
+	return roleCode(m.Role)
 }
 
 // NewLive returns an empty page for a conference. Call Move and SetStatus to add what happens.
@@ -234,13 +243,13 @@ func (l *Live) showStatus(capital string, m Machine, at time.Time) {
 	if c < 0 || slices.Contains(l.members.expelled, c) {
 		return
 	}
-	if !m.Answers && l.isStarting(c, at) {
+	if !m.Answers && !m.Paused && l.isStarting(c, at) {
 		l.showStarting(c, at)
 		return
 	}
 	before, isFirst := l.machines[c], !l.heard[c] || l.starting[c]
 	if !m.Answers {
-		m = Machine{RaftTerm: before.RaftTerm}
+		m = Machine{Paused: m.Paused, RaftTerm: before.RaftTerm}
 	}
 	if m == before && !isFirst {
 		return
@@ -251,8 +260,8 @@ func (l *Live) showStatus(capital string, m Machine, at time.Time) {
 		t = max(t, l.movedAt+time.Millisecond)
 	}
 	now, place := &happenings{}, float64(c)
-	if isFirst || m.Role != before.Role || m.RaftTerm != before.RaftTerm {
-		now.Roles = [][4]float64{{millis(t), place, roleCode(m.Role), float64(m.RaftTerm)}}
+	if isFirst || m.code() != before.code() || m.RaftTerm != before.RaftTerm {
+		now.Roles = [][4]float64{{millis(t), place, m.code(), float64(m.RaftTerm)}}
 	}
 	if m.Leader != before.Leader || m.DiskError != before.DiskError || m.Answers != before.Answers && l.diskErrors() != nil {
 		now.Reach = []filmReach{l.reach(t)}
@@ -277,9 +286,11 @@ func (l *Live) itemOf(c int, before, m *Machine, t time.Duration) *sim.Item {
 		return nil
 	case before.Answers != m.Answers && l.isNoted(item.Capital, !m.Answers):
 		return nil
+	case before.Answers && m.Paused:
+		item.Kind, item.Text = sim.ItemFault, l.politics.words.Whose(l.capitals[c].ID)+" node is paused."
 	case before.Answers && !m.Answers:
 		item.Kind, item.Text = sim.ItemFault, l.politics.words.Whose(l.capitals[c].ID)+" node has stopped responding."
-	case before.RaftTerm > 0 && !before.Answers:
+	case before.RaftTerm > 0 && !before.Answers && m.Answers:
 		item.Kind, item.Text = sim.ItemFault, l.politics.words.Whose(l.capitals[c].ID)+" node is responding again."
 	case m.Role == "Leader" && (before.Role != "Leader" || before.RaftTerm != m.RaftTerm):
 		item.Kind, item.RaftTerm = sim.ItemElection, m.RaftTerm
@@ -294,7 +305,6 @@ func (l *Live) itemOf(c int, before, m *Machine, t time.Duration) *sim.Item {
 func (l *Live) reach(t time.Duration) filmReach {
 	r := filmReach{T: millis(t), Majority: []int{}, Record: []int{}, DiskError: l.diskErrors(), Voters: l.members.voters}
 	r.Impaired, r.NearLimit, r.SetAside = l.lines.impaired, l.lines.isNearLimit, l.aside
-	r.Paused = l.lines.paused
 	if l.blocked != "" {
 		r.Blocked, r.CutOff = l.blocked, l.lines.cutOff
 		return r
@@ -404,8 +414,9 @@ func (l *Live) events(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	w.Header().Set("Content-Type", "text/event-stream")
+	hasControls := panelStart(r.Context()) != nil
 	if r.URL.Query().Has("once") {
-		event, next, _ := l.news(generation, position)
+		event, next, _ := l.news(generation, position, hasControls)
 		// An error means that the browser has closed the connection.
 		_, _ = fmt.Fprintf(w, "%sid: %d\nretry: %d\n\n", event, next, pollInterval.Milliseconds())
 		return
@@ -414,7 +425,7 @@ func (l *Live) events(w http.ResponseWriter, r *http.Request) {
 	beat := time.NewTicker(heartbeat)
 	defer beat.Stop()
 	for {
-		event, next, changed := l.news(generation, position)
+		event, next, changed := l.news(generation, position, hasControls)
 		position = next
 		_ = control.SetWriteDeadline(time.Now().Add(heartbeat)) // this fails only in tests, which have no connection
 		_, err := io.WriteString(w, cmp.Or(event, ": still here\n\n"))
@@ -436,7 +447,7 @@ func (l *Live) events(w http.ResponseWriter, r *http.Request) {
 // The parameter "generation" is the value that l.generation had when the browser loaded the page.
 // The parameter "position" is the number of parts that the browser has already. The result next is
 // this number after the event. The channel changed is closed when there is another part.
-func (l *Live) news(generation, position int) (event string, next int, changed <-chan struct{}) {
+func (l *Live) news(generation, position int, hasControls bool) (event string, next int, changed <-chan struct{}) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	switch {
@@ -447,6 +458,9 @@ func (l *Live) news(generation, position int) (event string, next int, changed <
 	}
 	parts := slices.Clone(l.parts[position:])
 	parts[len(parts)-1].Course = l.course()
+	if hasControls {
+		parts[len(parts)-1].Offers = offersOf(l.politics.conference.State, l.politics.words)
+	}
 	data, _ := json.Marshal(parts) // text and finite numbers can always be encoded
 	return fmt.Sprintf("id: %d\nevent: more\ndata: %s\n\n", len(l.parts), data), len(l.parts), l.changed
 }

@@ -98,7 +98,7 @@ func TestStreamResumes(t *testing.T) {
 	addRun(l, run)
 	parts := func(after int) (all []json.RawMessage) {
 		t.Helper()
-		event, _, _ := l.news(l.generation, after)
+		event, _, _ := l.news(l.generation, after, false)
 		_, data, _ := strings.Cut(event, "data: ")
 		if err := json.Unmarshal([]byte(data), &all); err != nil {
 			t.Fatal(err)

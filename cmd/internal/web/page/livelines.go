@@ -18,10 +18,9 @@ type Network interface {
 	CutOff(id string) bool        // it runs, but broken or slow lines keep it from recording
 }
 
-// impairedNetwork is a [Network] that also knows its slow and lossy links, and its paused nodes.
+// impairedNetwork is a [Network] that also knows its slow and lossy links.
 type impairedNetwork interface {
 	HasImpairedLink(id string) bool
-	IsPaused(id string) bool
 	IsNearLimit() bool // the quorum depends on links that are only just too slow
 }
 
@@ -29,7 +28,7 @@ type impairedNetwork interface {
 type liveLines struct {
 	broken                     [][2]int // from and to
 	canLead, canRecord, cutOff []int
-	impaired, paused           []int
+	impaired                   []int
 	isNearLimit                bool
 }
 
@@ -118,9 +117,6 @@ func (l *Live) linesOf(n Network) liveLines {
 		for c, capital := range l.capitals {
 			if links.HasImpairedLink(capital.ID) {
 				lines.impaired = append(lines.impaired, c)
-			}
-			if links.IsPaused(capital.ID) {
-				lines.paused = append(lines.paused, c)
 			}
 		}
 	}

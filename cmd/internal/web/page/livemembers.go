@@ -16,6 +16,14 @@ const (
 	startTime    = 30 * time.Second
 )
 
+// pausedRole is the role of a paused node on a live page, which cannot ask it for its true one.
+const pausedRole = 8
+
+// isSilent reports whether a node in a role tells a live page nothing.
+func isSilent(role float64) bool {
+	return role == 0 || role == expelledRole || role == startingRole || role == pausedRole
+}
+
 // liveMembers has the places of capitals. It is the zero value before the first call of SetMembers.
 type liveMembers struct{ voters, expelled []int }
 

@@ -107,6 +107,8 @@ func (l *Live) takeLost(n *Note, item *sim.Item) {
 	item.Move = &sim.Played{Move: *m, Outcome: "unknown", First: n.At, GivenUp: !n.Waits}
 	item.Move.Fate = sim.Fate{Is: sim.FateLost, Due: n.At, Made: n.At, Stalled: true}
 	switch {
+	case slices.Contains(n.Down, m.Capital) && l.lastStopOf(m.Capital) == model.FaultPause:
+		item.Text = "its node is paused"
 	case slices.Contains(n.Down, m.Capital):
 		item.Text = "its node is down"
 	case l.notedOut[m.Capital]:
@@ -119,6 +121,19 @@ func (l *Live) takeLost(n *Note, item *sim.Item) {
 	if n.Waits {
 		l.waiting = append(l.waiting, item.Move)
 	}
+}
+
+// lastStopOf returns the kind of the last noted fault that stopped a capital's node, unless the node has run since.
+func (l *Live) lastStopOf(capital string) model.FaultKind {
+	for _, n := range slices.Backward(l.notes) {
+		if !slices.Contains(n.Down, capital) {
+			break
+		}
+		if n.Fault != nil && n.Fault.Kind.Traits().StopsNode && slices.Contains(n.Fault.Capitals, capital) {
+			return n.Fault.Kind
+		}
+	}
+	return ""
 }
 
 // endWait ties a move of the record to the note which said that it waits. A node submits its moves in order.

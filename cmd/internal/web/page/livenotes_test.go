@@ -55,7 +55,7 @@ func TestTheLivePageDatesAFaultByItsNote(t *testing.T) {
 		if len(faults) != 1 || faults[0].From != float64(at) || faults[0].Told != nil || !c.Marks[1].GivenUp {
 			t.Errorf("want one fault from %d that refers to no step, and a lost veto: %+v, %+v", at, faults, c.Marks)
 		}
-		if told, _, _ := l.news(l.generation, 0); strings.Contains(told, "due to a fault") || strings.Contains(told, "from counting") || strings.Contains(told, "is running but cannot") {
+		if told, _, _ := l.news(l.generation, 0, false); strings.Contains(told, "due to a fault") || strings.Contains(told, "from counting") || strings.Contains(told, "is running but cannot") {
 			t.Errorf("the page tells: %s", told)
 		}
 	}
@@ -181,7 +181,7 @@ script:
 		for i := range r.Record {
 			l.Move(&r.Record[i])
 		}
-		told, _, _ := l.news(l.generation, 0)
+		told, _, _ := l.news(l.generation, 0, false)
 		if !strings.Contains(told, c.want) || strings.Contains(told, c.not) {
 			t.Errorf("want %q, and not %q: %s", c.want, c.not, told)
 		}

@@ -4,7 +4,7 @@
 import { and, h, patch, put, setText } from "./dom.js";
 import { widthOf } from "./labels.js";
 import { at, indexRow, logRow, termClass } from "./logrows.js";
-import { DOWN, EXPELLED, NOT_ADMITTED, STARTING } from "./model.js";
+import { DOWN, EXPELLED, NOT_ADMITTED, PAUSED, STARTING } from "./model.js";
 import { FEW } from "./network.js";
 
 const BOX = 36; // px, with the space between boxes
@@ -147,7 +147,7 @@ export class Logs {
 
   /** status says what a machine is. It names a snapshot that ends before the first index in view. */
   status({ role, does, term, commit, snapshot, noVote }, first) {
-    if ([STARTING, NOT_ADMITTED, EXPELLED].includes(role)) return does;
+    if ([STARTING, NOT_ADMITTED, EXPELLED, PAUSED].includes(role)) return does;
     return [does, (term > 0 || role !== DOWN) && `term ${term}`, this.exact && role !== DOWN && `commit ${commit}`,
       noVote && role !== DOWN && "cannot vote yet",
       snapshot > 0 && snapshot < first && `snapshot to ${snapshot}`].filter(Boolean).join(" · ");
@@ -161,7 +161,7 @@ export class Logs {
   summary(machine) {
     const { log, commit } = machine;
     const replaced = [...log.values()].filter((e) => e.replaced).length;
-    if (machine.role === DOWN && !machine.term && !log.size) return "no entries known";
+    if ([DOWN, PAUSED].includes(machine.role) && !machine.term && !log.size) return "no entries known";
     return [`entries: ${log.size}`, this.exact && `committed: ${[...log].filter(([i, e]) => i <= commit && !this.isLeftOver(machine, i, e.term)).length}`,
       replaced && `overwritten: ${replaced}`].filter(Boolean).join(", ");
   }

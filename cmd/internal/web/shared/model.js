@@ -9,7 +9,8 @@ import { hasFault } from "./signs.js";
 
 // The roles of a machine. One that only asks for pre-votes is no candidate yet.
 export const DOWN = 0, FOLLOWER = 1, CANDIDATE = 2, LEADER = 3, ASKS_ONLY = 4, EXPELLED = 5, STARTING = 6, NOT_ADMITTED = 7;
-const ROLES = ["down", "follower", "candidate", "leader", "pre-vote", "expelled", "starting", "not admitted"];
+export const PAUSED = 8; // only on a live page, which cannot ask a paused node for its role
+const ROLES = ["down", "follower", "candidate", "leader", "pre-vote", "expelled", "starting", "not admitted", "paused"];
 
 // The kinds of messages.
 export const HEARTBEAT = 0, COMMIT = 1, APPEND = 2, PREVOTE = 3, VOTE = 4, TIMEOUT = 5, SNAPSHOT = 6, CALL = 7;
@@ -130,6 +131,7 @@ export class Run {
       this.terms.push(table.k, { rows: all(table.rows).map((i) => this.termRows[i]), notes: all(table.notes) });
     }
     this.agreements = film.agreements ?? this.agreements;
+    this.offers = film.offers ?? this.offers; // see offers.go
     if (film.course) this.readCourse(film.course);
     if (film.messages) this.readMessages(film.messages);
     this.end = Math.max(this.end ?? 0, film.end ?? 0); // the next part of a running conference can have a later end
@@ -157,12 +159,12 @@ export class Run {
   }
 
   /**
-   * pausedAt returns the capitals whose nodes are paused at a Raft time. They keep their roles.
+   * pausedAt returns the capitals whose nodes are paused at a Raft time.
    * @param {number} t
    * @returns {number[]}
    */
   pausedAt(t) {
-    return this.paused.flatMap((track, c) => (track.at(t) ? [c] : []));
+    return this.paused.flatMap((track, c) => (track.at(t) || this.role[c].at(t)[0] === PAUSED ? [c] : []));
   }
 
   /**

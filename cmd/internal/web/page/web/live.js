@@ -19,8 +19,8 @@ export class Trouble {
     const reach = run.reach.at(t);
     const cutOff = new Set(reach?.cut_off);
     // Before the page has first heard of the machines, all seem down.
-    const down = run.capitals.filter((_, c) => reach && run.role[c].at(t)[0] === DOWN && !reach.paused?.includes(c));
-    const paused = run.capitals.filter((_, c) => reach?.paused?.includes(c));
+    const down = run.capitals.filter((_, c) => reach && run.role[c].at(t)[0] === DOWN);
+    const paused = run.capitals.filter((_, c) => run.pausedAt(t).includes(c));
     const apart = run.capitals.filter((capital, c) => cutOff.has(c) && !down.includes(capital));
     const names = (/** @type {{name: string}[]} */ list) => list.map((c) => c.name).join(", ");
     const sentences = paused.length ? [`Paused: ${names(paused)}.`] : [];
@@ -47,7 +47,7 @@ export class Trouble {
     this.el.hidden = !text;
     setText(this.el, text);
     answers.troubles = new Map([...unwritten.map((c) => [c.id, "disk error"]), ...apart.map((c) => [c.id, "no quorum"]),
-      ...down.map((c) => [c.id, "node is down"])]);
+      ...down.map((c) => [c.id, "node is down"]), ...paused.map((c) => [c.id, "node is paused"])]);
   }
 }
 

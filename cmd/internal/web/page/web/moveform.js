@@ -25,6 +25,9 @@ import { textOf } from "../../shared/run/texts.js";
  * @property {string[]} [replaces] the agreements that a proposal replaces
  * @property {string[]} [rivalOf] the plans that must not be adopted together with it
  * @property {string[][]} [inherited] the terms of the replaced agreements, in the form of given
+ * @property {import("./extendform.js").Extension[]} [extensions] what a request for more time can be about
+ * @property {string} [subject] the chosen one of these
+ * @property {string} [length] the time that it asks for
  */
 /** @typedef {{id: string, name: string, given: string, text: string, values: string[]}} Term given is "" if it is new */
 
@@ -282,7 +285,7 @@ function folded(name) {
  * @param {(text: string) => void} onedit
  * @param {{placeholder: string, name?: string, hasLines?: boolean}} options
  */
-function field(label, text, onedit, { placeholder, name = label, hasLines }) {
+export function field(label, text, onedit, { placeholder, name = label, hasLines }) {
   const plain = { autocomplete: "off", autocapitalize: "off", spellcheck: "false" };
   const input = h(hasLines ? "textarea" : "input", { name, placeholder, ...plain });
   input.value = text;

@@ -1,11 +1,12 @@
 // The controls of a local cluster. Each button runs one command.
-// The panel knows no voting rule: the command refuses what is not allowed, and says why.
+// The panel knows no voting rule: the server says what to offer, and the command refuses what is not allowed.
 
 import { buttons, row } from "../../shared/controls.js";
 import { h, setText } from "../../shared/dom.js";
-import { DOWN } from "../../shared/model.js";
+import { DOWN, PAUSED } from "../../shared/model.js";
 import { articlesOf, textOf } from "../../shared/run/texts.js";
 import { Commands, commandLine } from "./commands.js";
+import { ExtendForm, extendCommand } from "./extendform.js";
 import { MoveForm, versionOf } from "./moveform.js";
 import { standingOf } from "./standing.js";
 import { update } from "./update.js";
@@ -13,6 +14,7 @@ import { update } from "./update.js";
 /** @import {Plan} from "../../shared/run/types.js" */
 /** @import {RunView} from "../../shared/run/view.js" */
 /** @import {Command, Entry} from "./commands.js" */
+/** @import {Extension} from "./extendform.js" */
 /** @import {Choices, Draft} from "./moveform.js" */
 /** @import {Presence} from "./presence.js" */
 /** @typedef {{name: string, start: number, end: number}} Caret name is that of its field */
@@ -205,7 +207,7 @@ export class Panel {
       name: run.name(c),
       role: run.roleAt(c, run.raftEnd),
       isDown: run.role[c].at(Infinity)[0] === DOWN,
-      isPaused: Boolean(run.reach.at(Infinity)?.paused?.includes(c)),
+      isPaused: run.role[c].at(Infinity)[0] === PAUSED,
       isIsolated: cutTo > 0 && cutTo === run.members(Infinity).length - 1,
       hasLinkFaults: broken.length > 0 || Boolean(run.reach.at(Infinity)?.impaired?.includes(c)),
     };
@@ -243,9 +245,9 @@ export class Panel {
       return this.button("btn", label, applies, (key) => this.commands.run(key, { verb, subject: this.capital }));
     };
     return [
-      h("h2", {}, `${name}'s node `, h("span.sub", {}, isPaused ? "paused" : role, isIsolated && " · isolated")),
-      h("p.opts.even", {}, fault("Crash", !isDown || isPaused), fault("Restart", isDown),
-        fault("Pause", !isDown), fault("Resume", isPaused), fault("Isolate", !isIsolated), fault("Heal", hasLinkFaults)),
+      h("h2", {}, `${name}'s node `, h("span.sub", {}, role, isIsolated && " · isolated")),
+      h("p.opts.even", {}, fault("Crash", !isDown), fault("Restart", isDown),
+        fault("Pause", !isDown && !isPaused), fault("Resume", isPaused), fault("Isolate", !isIsolated), fault("Heal", hasLinkFaults)),
     ];
   }
 
@@ -254,23 +256,49 @@ export class Panel {
     const { plan } = this;
     const look = plan ? "link" : "btn.main";
     const propose = this.button(look, "Propose a plan…", !this.isLoading, () => this.openMove(this.newProposal()));
-    if (!plan) return [h("h2", {}, `${name}'s move`), row(propose)];
+    if (!plan) return [h("h2", {}, `${name}'s move`), row(propose), this.requestRows()];
     const answer = (/** @type {string} */ verb) => this.openMove({ verb, ...versionOf(this.view.run, this.plan) });
     const opener = (/** @type {string} */ word) => this.button("btn", `${word}…`, true, () => answer(word.toLowerCase()));
     const skip = this.button("link", "Skip to the next deadline", true, (key) => this.commands.run(key, { verb: "skip" }));
     const isOpen = plan.outcome === "open";
-    const forms = plan.outcome === "adopted" ? ["Object", "Veto"] : ["Object", "Veto", "Amend"];
-    const { replaces: replaced, rivals } = textOf(this.view.run, plan) ?? {};
+    const { hasVeto, rivals, extensions } = this.offersOn(plan.plan);
+    const forms = ["Object", hasVeto && "Veto", plan.outcome !== "adopted" && "Amend"].filter(Boolean);
+    const replaced = textOf(this.view.run, plan)?.replaces;
+    const extend = extensions.length > 0 && this.button("btn", "Ask for more time…", true, () => this.openMove(this.newExtension()));
     return [
       h("h2", {}, `${name}'s move `, h("span.sub", {}, `on ${plan.title} v${plan.version}`, !isOpen && `, ${plan.result}`)),
       h("p.opts.even", {}, this.moveButton("Consent", "consent"), forms.map(opener)),
       Boolean(replaced) && h("p.replaces", {}, `Replaces ${replaced}`),
-      Boolean(rivals) && h("p.replaces", {}, `Rival of ${rivals}`),
       h("p.opts.apart", {}, propose, skip), // above the rows that an update can add or remove
       isOpen && row(this.moveButton("Call the vote", "call"), h("span.sub", {}, "closes it as the votes stand")),
+      extend && h("p.opts.more-time", {}, extend),
+      Boolean(rivals) && h("p.replaces", {}, `Rival of ${rivals}`),
+      this.requestRows(),
       this.plansRow(),
       articlesOf(this.view.run, plan),
     ];
+  }
+
+  /**
+   * offersOn returns what the server offers the chosen capital on a plan.
+   * @param {string} plan
+   */
+  offersOn(plan) {
+    /** @type {{vetoHolders?: string[], rivals?: string, extensions?: Extension[]}} */
+    const { vetoHolders = [], rivals, extensions = [] } = this.view.run.offers?.plans[plan] ?? {};
+    return { hasVeto: vetoHolders.includes(this.capital), rivals, extensions: extensions.filter(({ by }) => by?.includes(this.capital)) };
+  }
+
+  /** requestRows gives each request a new button, so no click passes to another request. */
+  requestRows() {
+    /** @type {Extension[]} */
+    const requests = this.view.run.offers?.requests ?? [];
+    const rows = requests.map((request) => {
+      const agree = (/** @type {string} */ key) => this.commands.run(key, extendCommand(request, request.for, this.capital));
+      const button = Boolean(request.by?.includes(this.capital)) && this.button("btn", "Agree", true, agree);
+      return h("li", { "data-key": `${request.subject} ${request.for} ${request.version}` }, h("span", {}, request.text), button);
+    });
+    return rows.length > 0 && h("ul.requests", { "aria-label": "Open requests" }, rows);
   }
 
   plansRow() {
@@ -296,10 +324,13 @@ export class Panel {
 
   /** @param {string} name */
   formRows(name) {
-    const send = this.button("btn.main", `${this.move.label} as ${name}`, true, (key) => this.sendMove(key));
+    const { verb, plan } = this.move.draft;
+    const lacksVeto = verb === "veto" && !this.offersOn(plan).hasVeto; // the capital or the stage has changed
+    const send = this.button("btn.main", `${this.move.label} as ${name}`, !lacksVeto, (key) => this.sendMove(key));
     const cancel = h("button.btn.plain", { type: "button", name: "Cancel", onclick: () => this.closeMove() }, "Cancel");
     const rows = this.move.rows(this.view.run, name);
-    return h("div.move-form", {}, rows, h("p.opts.apart.send", {}, send, cancel), this.newerVersionRow());
+    return h("div.move-form", {}, rows, h("p.opts.apart.send", {}, send, cancel),
+      lacksVeto && h("p.sub", { role: "status" }, `${name} has no veto on ${plan} now.`), this.newerVersionRow());
   }
 
   /** newerVersionRow lets the user carry the edits over, since a move on the old version would be refused. */
@@ -331,8 +362,16 @@ export class Panel {
     return { verb: "propose", plan: this.choices.plans.find(({ id }) => !this.view.run.plans.has(id))?.id ?? "" };
   }
 
+  /** @returns {Draft} */
+  newExtension() {
+    const { extensions } = this.offersOn(this.plan.plan);
+    const [{ subject, version }] = extensions;
+    return { verb: "extend", plan: this.plan.plan, subject, version, extensions, length: "" };
+  }
+
   /** @param {Draft} draft */
   formOf(draft) {
+    if (draft.verb === "extend") return new ExtendForm(draft, () => this.draw());
     return new MoveForm(draft, this.choices, () => this.draw());
   }
 
@@ -354,7 +393,7 @@ export class Panel {
     const { move } = this;
     this.say(move.problem);
     if (move.problem) return;
-    move.addTerm();
+    if (move instanceof MoveForm) move.addTerm();
     const sent = move.draft;
     const command = move.command(this.capital);
     const isRecorded = await this.commands.run(key, command);

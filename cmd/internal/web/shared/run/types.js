@@ -16,7 +16,7 @@
 /** @typedef {Span & {lane: number, stored?: number, restarted?: boolean}} Band */
 /**
  * @typedef {{plan: string, version: number, articles: string[], provisions?: string[], changed?: string[],
- *   terms?: [string, string, string][], replaces?: string, rivals?: string}} PlanText
+ *   terms?: [string, string, string][], replaces?: string}} PlanText
  */
 /** @typedef {{spans: Span[], marks: Mark[], deadlines: Deadline[], texts: PlanText[], bands: Band[], stakes: Stake[]}} Course */
 /** @typedef {{key: string, name: string, pieces?: Span[], flags?: Span[], needed?: number, source?: string}} StakeRow */
