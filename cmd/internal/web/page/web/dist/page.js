@@ -439,7 +439,8 @@
   var EXPELLED = 5;
   var STARTING = 6;
   var NOT_ADMITTED = 7;
-  var ROLES = ["down", "follower", "candidate", "leader", "pre-vote", "expelled", "starting", "not admitted"];
+  var PAUSED = 8;
+  var ROLES = ["down", "follower", "candidate", "leader", "pre-vote", "expelled", "starting", "not admitted", "paused"];
   var HEARTBEAT = 0;
   var COMMIT = 1;
   var APPEND = 2;
@@ -605,6 +606,7 @@
         this.terms.push(table3.k, { rows: all(table3.rows).map((i) => this.termRows[i]), notes: all(table3.notes) });
       }
       this.agreements = film2.agreements ?? this.agreements;
+      this.offers = film2.offers ?? this.offers;
       if (film2.course) this.readCourse(film2.course);
       if (film2.messages) this.readMessages(film2.messages);
       this.end = Math.max(this.end ?? 0, film2.end ?? 0);
@@ -635,12 +637,12 @@
       this.stepTimes = this.steps.map((s2) => s2.t);
     }
     /**
-     * pausedAt returns the capitals whose nodes are paused at a Raft time. They keep their roles.
+     * pausedAt returns the capitals whose nodes are paused at a Raft time.
      * @param {number} t
      * @returns {number[]}
      */
     pausedAt(t12) {
-      return this.paused.flatMap((track, c) => track.at(t12) ? [c] : []);
+      return this.paused.flatMap((track, c) => track.at(t12) || this.role[c].at(t12)[0] === PAUSED ? [c] : []);
     }
     /**
      * stateAt returns the role of a node in words, and says if the node is paused.
@@ -1650,7 +1652,7 @@
     }
     /** status says what a machine is. It names a snapshot that ends before the first index in view. */
     status({ role, does, term, commit, snapshot, noVote }, first) {
-      if ([STARTING, NOT_ADMITTED, EXPELLED].includes(role)) return does;
+      if ([STARTING, NOT_ADMITTED, EXPELLED, PAUSED].includes(role)) return does;
       return [
         does,
         (term > 0 || role !== DOWN) && `term ${term}`,
@@ -1666,7 +1668,7 @@
     summary(machine) {
       const { log, commit } = machine;
       const replaced = [...log.values()].filter((e) => e.replaced).length;
-      if (machine.role === DOWN && !machine.term && !log.size) return "no entries known";
+      if ([DOWN, PAUSED].includes(machine.role) && !machine.term && !log.size) return "no entries known";
       return [
         `entries: ${log.size}`,
         this.exact && `committed: ${[...log].filter(([i, e]) => i <= commit && !this.isLeftOver(machine, i, e.term)).length}`,
@@ -7459,8 +7461,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     show(run, t12, answers) {
       const reach = run.reach.at(t12);
       const cutOff = new Set(reach?.cut_off);
-      const down = run.capitals.filter((_, c) => reach && run.role[c].at(t12)[0] === DOWN && !reach.paused?.includes(c));
-      const paused = run.capitals.filter((_, c) => reach?.paused?.includes(c));
+      const down = run.capitals.filter((_, c) => reach && run.role[c].at(t12)[0] === DOWN);
+      const paused = run.capitals.filter((_, c) => run.pausedAt(t12).includes(c));
       const apart = run.capitals.filter((capital, c) => cutOff.has(c) && !down.includes(capital));
       const names = (list) => list.map((c) => c.name).join(", ");
       const sentences = paused.length ? [`Paused: ${names(paused)}.`] : [];
@@ -7489,7 +7491,8 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       answers.troubles = new Map([
         ...unwritten.map((c) => [c.id, "disk error"]),
         ...apart.map((c) => [c.id, "no quorum"]),
-        ...down.map((c) => [c.id, "node is down"])
+        ...down.map((c) => [c.id, "node is down"]),
+        ...paused.map((c) => [c.id, "node is paused"])
       ]);
     }
   };
@@ -7886,6 +7889,48 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     return h("label", {}, `${label} `, input);
   }
 
+  // cmd/internal/web/page/web/extendform.js
+  function extendCommand({ subject, version }, length, capital) {
+    const ofVote = version ? [["version", String(version)]] : [];
+    return { verb: "extend", subject, flags: [["for", length], ...ofVote, ["as", capital]] };
+  }
+  var ExtendForm = class {
+    label = "Ask";
+    /**
+     * @param {Draft} draft
+     * @param {() => void} onchange
+     */
+    constructor(draft, onchange) {
+      this.draft = draft;
+      this.onchange = onchange;
+    }
+    get problem() {
+      return this.draft.length.trim() ? "" : "Give a duration, such as 2d, or a date.";
+    }
+    /** @param {string} capital */
+    command(capital) {
+      return extendCommand(this.draft, this.draft.length.trim(), capital);
+    }
+    /** @param {Partial<Draft>} changes */
+    change(changes) {
+      this.draft = { ...this.draft, ...changes };
+      this.onchange();
+    }
+    /**
+     * @param {unknown} _
+     * @param {string} name that of the capital
+     */
+    rows(_, name) {
+      const { plan, extensions, subject, length } = this.draft;
+      const options = extensions.map((one) => ({ id: one.subject, name: one.text }));
+      return [
+        h("h2", {}, `${name} asks for more time on ${plan}`),
+        row("For", buttons("subject", options, [subject], (id) => this.change({ subject: id }))),
+        row(field("Extend by", length, (text) => this.change({ length: text }), { placeholder: "such as 2d, or a date" }))
+      ];
+    }
+  };
+
   // cmd/internal/web/page/web/standing.js
   var VOTES = { consent: "consent to", object: "objection to", veto: "veto of", abstain: "abstention on" };
   function standingOf(run) {
@@ -8083,7 +8128,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         name: run.name(c),
         role: run.roleAt(c, run.raftEnd),
         isDown: run.role[c].at(Infinity)[0] === DOWN,
-        isPaused: Boolean(run.reach.at(Infinity)?.paused?.includes(c)),
+        isPaused: run.role[c].at(Infinity)[0] === PAUSED,
         isIsolated: cutTo > 0 && cutTo === run.members(Infinity).length - 1,
         hasLinkFaults: broken.length > 0 || Boolean(run.reach.at(Infinity)?.impaired?.includes(c))
       };
@@ -8114,13 +8159,13 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
         return this.button("btn", label, applies, (key) => this.commands.run(key, { verb, subject: this.capital }));
       };
       return [
-        h("h2", {}, `${name}'s node `, h("span.sub", {}, isPaused ? "paused" : role, isIsolated && " · isolated")),
+        h("h2", {}, `${name}'s node `, h("span.sub", {}, role, isIsolated && " · isolated")),
         h(
           "p.opts.even",
           {},
-          fault("Crash", !isDown || isPaused),
+          fault("Crash", !isDown),
           fault("Restart", isDown),
-          fault("Pause", !isDown),
+          fault("Pause", !isDown && !isPaused),
           fault("Resume", isPaused),
           fault("Isolate", !isIsolated),
           fault("Heal", hasLinkFaults)
@@ -8132,24 +8177,46 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const { plan } = this;
       const look = plan ? "link" : "btn.main";
       const propose = this.button(look, "Propose a plan…", !this.isLoading, () => this.openMove(this.newProposal()));
-      if (!plan) return [h("h2", {}, `${name}'s move`), row(propose)];
+      if (!plan) return [h("h2", {}, `${name}'s move`), row(propose), this.requestRows()];
       const answer = (verb) => this.openMove({ verb, ...versionOf2(this.view.run, this.plan) });
       const opener = (word) => this.button("btn", `${word}…`, true, () => answer(word.toLowerCase()));
       const skip = this.button("link", "Skip to the next deadline", true, (key) => this.commands.run(key, { verb: "skip" }));
       const isOpen = plan.outcome === "open";
-      const forms = plan.outcome === "adopted" ? ["Object", "Veto"] : ["Object", "Veto", "Amend"];
-      const { replaces: replaced, rivals } = textOf(this.view.run, plan) ?? {};
+      const { hasVeto, rivals, extensions } = this.offersOn(plan.plan);
+      const forms = ["Object", hasVeto && "Veto", plan.outcome !== "adopted" && "Amend"].filter(Boolean);
+      const replaced = textOf(this.view.run, plan)?.replaces;
+      const extend = extensions.length > 0 && this.button("btn", "Ask for more time…", true, () => this.openMove(this.newExtension()));
       return [
         h("h2", {}, `${name}'s move `, h("span.sub", {}, `on ${plan.title} v${plan.version}`, !isOpen && `, ${plan.result}`)),
         h("p.opts.even", {}, this.moveButton("Consent", "consent"), forms.map(opener)),
         Boolean(replaced) && h("p.replaces", {}, `Replaces ${replaced}`),
-        Boolean(rivals) && h("p.replaces", {}, `Rival of ${rivals}`),
         h("p.opts.apart", {}, propose, skip),
         // above the rows that an update can add or remove
         isOpen && row(this.moveButton("Call the vote", "call"), h("span.sub", {}, "closes it as the votes stand")),
+        extend && h("p.opts.more-time", {}, extend),
+        Boolean(rivals) && h("p.replaces", {}, `Rival of ${rivals}`),
+        this.requestRows(),
         this.plansRow(),
         articlesOf(this.view.run, plan)
       ];
+    }
+    /**
+     * offersOn returns what the server offers the chosen capital on a plan.
+     * @param {string} plan
+     */
+    offersOn(plan) {
+      const { vetoHolders = [], rivals, extensions = [] } = this.view.run.offers?.plans[plan] ?? {};
+      return { hasVeto: vetoHolders.includes(this.capital), rivals, extensions: extensions.filter(({ by }) => by?.includes(this.capital)) };
+    }
+    /** requestRows gives each request a new button, so no click passes to another request. */
+    requestRows() {
+      const requests = this.view.run.offers?.requests ?? [];
+      const rows = requests.map((request) => {
+        const agree = (key) => this.commands.run(key, extendCommand(request, request.for, this.capital));
+        const button = Boolean(request.by?.includes(this.capital)) && this.button("btn", "Agree", true, agree);
+        return h("li", { "data-key": `${request.subject} ${request.for} ${request.version}` }, h("span", {}, request.text), button);
+      });
+      return rows.length > 0 && h("ul.requests", { "aria-label": "Open requests" }, rows);
     }
     plansRow() {
       const all = this.view.run.plansAt(Infinity);
@@ -8171,10 +8238,19 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     }
     /** @param {string} name */
     formRows(name) {
-      const send = this.button("btn.main", `${this.move.label} as ${name}`, true, (key) => this.sendMove(key));
+      const { verb, plan } = this.move.draft;
+      const lacksVeto = verb === "veto" && !this.offersOn(plan).hasVeto;
+      const send = this.button("btn.main", `${this.move.label} as ${name}`, !lacksVeto, (key) => this.sendMove(key));
       const cancel = h("button.btn.plain", { type: "button", name: "Cancel", onclick: () => this.closeMove() }, "Cancel");
       const rows = this.move.rows(this.view.run, name);
-      return h("div.move-form", {}, rows, h("p.opts.apart.send", {}, send, cancel), this.newerVersionRow());
+      return h(
+        "div.move-form",
+        {},
+        rows,
+        h("p.opts.apart.send", {}, send, cancel),
+        lacksVeto && h("p.sub", { role: "status" }, `${name} has no veto on ${plan} now.`),
+        this.newerVersionRow()
+      );
     }
     /** newerVersionRow lets the user carry the edits over, since a move on the old version would be refused. */
     newerVersionRow() {
@@ -8202,8 +8278,15 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
     newProposal() {
       return { verb: "propose", plan: this.choices.plans.find(({ id }) => !this.view.run.plans.has(id))?.id ?? "" };
     }
+    /** @returns {Draft} */
+    newExtension() {
+      const { extensions } = this.offersOn(this.plan.plan);
+      const [{ subject, version }] = extensions;
+      return { verb: "extend", plan: this.plan.plan, subject, version, extensions, length: "" };
+    }
     /** @param {Draft} draft */
     formOf(draft) {
+      if (draft.verb === "extend") return new ExtendForm(draft, () => this.draw());
       return new MoveForm(draft, this.choices, () => this.draw());
     }
     /** @param {Draft} draft */
@@ -8222,7 +8305,7 @@ Nodes with the same log: ${and([name, ...machine.others])}.` : "";
       const { move } = this;
       this.say(move.problem);
       if (move.problem) return;
-      move.addTerm();
+      if (move instanceof MoveForm) move.addTerm();
       const sent = move.draft;
       const command = move.command(this.capital);
       const isRecorded = await this.commands.run(key, command);
