@@ -62,6 +62,7 @@ type Question struct {
 	// These fields are empty until the student has answered all questions for the first time:
 	Symbol recap.Symbol `json:"sign,omitempty"`  // whether the first answer is right
 	First  string       `json:"first,omitempty"` // the student's first answer
+	Right  bool         `json:"right,omitempty"` // the last answer is right; until then, the student can correct it
 	Truth  string       `json:"truth,omitempty"` // the right answer; "" if the last answer is wrong and the student has not asked for the solution
 	Says   string       `json:"says,omitempty"`  // why Truth is right or, if Truth is "", why the last answer is wrong
 }
@@ -244,7 +245,7 @@ func show(l *exercises.Lesson, w *lesson.Work) *Exercise {
 		q, r := &l.Questions[i], results[i]
 		v := Question{ID: q.ID, Ask: q.Ask, Options: optionsOf(l, q), Now: w.Answers[q.ID]}
 		if v.Text = q.IsText(); len(w.FirstAnswers) > 0 && !v.Text {
-			v.Symbol, v.First, v.Says = recap.No, label(w.FirstAnswers[q.ID]), r.Feedback
+			v.Symbol, v.First, v.Right, v.Says = recap.No, label(w.FirstAnswers[q.ID]), r.Held, r.Feedback
 			if w.FirstAnswers[q.ID] == q.Answer {
 				v.Symbol = recap.Yes
 			}

@@ -100,6 +100,22 @@ func TestExercise(t *testing.T) {
 	}
 }
 
+// The solution shows the right answer, but the student still has to give it, as on the command line.
+func TestAPredictionStaysOpenAfterTheSolution(t *testing.T) {
+	e := newEngine()
+	x := ask(t, e, "list", nil)["exercises"].([]any)[0].(object)
+	for _, step := range []struct{ do, outcome, want string }{
+		{"predict", "adopted", "<nil> <nil>"}, {"solution", "adopted", "lapsed <nil>"}, {"predict", "lapsed", "lapsed true"},
+	} {
+		work := x["work"].(object)
+		work["answers"] = object{"stored": "5", "consents": "0", "outcome": step.outcome}
+		x = ask(t, e, "exercise", object{"work": work, "do": step.do})
+		if q := x["questions"].([]any)[2].(object); fmt.Sprintf("%v %v", q["truth"], q["right"]) != step.want {
+			t.Errorf("after %+v, the question is %v", step, q)
+		}
+	}
+}
+
 // TestNothingLeaks checks that the list of exercises does not contain their answers and outcomes.
 func TestNothingLeaks(t *testing.T) {
 	all, err := exercises.All()
