@@ -70,7 +70,7 @@ func testPuzzles(t *testing.T, address string) {
 	browser.Eval[int](other, `(window.isOld = true, location.hash = "stage=puzzles", location.reload(), 0)`)
 	other.Await("!window.isOld && " + says("2 of 18 solved"))
 	browser.Eval[string](other, `(localStorage["parley.puzzles"] = "{", `+resume(`"p-elect.9.t2n7"`)+`)`)
-	other.Await(says("the puzzle stays solved") + " && " + says("so it was left unchanged"))
+	other.Await(says("the puzzle stays solved"))
 	if got := browser.Eval[string](other, `localStorage["parley.puzzles"]`); got != "{" {
 		t.Errorf("the damaged progress was replaced by %s", got)
 	}

@@ -22,8 +22,7 @@ type Question struct {
 	Known   string   `json:"known"`  // from the page's last answer, in case that could not be stored
 	Opened  *string  `json:"opened"` // one that the student has chosen
 	Changes []Change `json:"changes"`
-	Student string   `json:"student"` // "" keeps the name
-	Renames bool     `json:"renames"` // Student has confirmed that the work under another name is her own
+	Student string   `json:"student"` // whose the work is, after the page has asked; "" keeps the name
 
 	// SwitchTo names the student who takes over, after the changes and before the opened file.
 	SwitchTo *string `json:"switchTo"`
@@ -52,10 +51,7 @@ type Answer struct {
 
 	Store  string   `json:"store"`            // the next Question.Stored
 	Others []string `json:"others,omitempty"` // the other students in it; "" for work without a name
-	Offer  string   `json:"offer,omitempty"`  // the opened file or the new name is this student's, and was not taken
-
-	MayRename bool `json:"mayRename,omitempty"` // the new name would be taken with Question.Renames
-	Added     int  `json:"added,omitempty"`     // how many puzzles were read from the opened file
+	Added  int      `json:"added,omitempty"`  // how many puzzles were read from the opened file
 
 	NotStored string `json:"notStored,omitempty"` // what is wrong with the stored file; it must then stay as it is
 	NotOpened string `json:"notOpened,omitempty"` // the same for the opened one
@@ -83,7 +79,7 @@ type merger struct {
 	works   map[string]*work
 }
 
-// Merge adds up files and changes. It fails for a switch that would lose work, and for what no page sends.
+// Merge adds up files and changes. It fails for a switch that would lose work, for a classmate's name, and for what no page sends.
 func (k *Keeper) Merge(house *stage.House, q Question) (*Answer, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -114,15 +110,10 @@ func (k *Keeper) Merge(house *stage.House, q Question) (*Answer, error) {
 			return nil, fmt.Errorf("cannot read the saved progress: %w", err)
 		}
 	}
-	a := &Answer{Puzzles: map[string]Standing{}, NotStored: wordsOf(notStored)}
-	switch {
-	case m.isClassmate(q.Student):
-		a.Offer = q.Student
-	case m.wouldTakeOver(q.Student) && !q.Renames:
-		a.Offer, a.MayRename = q.Student, true
-	default:
-		m.student = cmp.Or(q.Student, m.student)
+	if err := m.rename(cmp.Or(q.Student, m.student)); err != nil {
+		return nil, err
 	}
+	a := &Answer{Puzzles: map[string]Standing{}, NotStored: wordsOf(notStored)}
 	if q.Opened != nil {
 		m.open(*q.Opened, a)
 	}
@@ -153,28 +144,34 @@ func (m *merger) switchTo(student string) error {
 	return m.load()
 }
 
-func (m *merger) isClassmate(student string) bool {
-	at := m.all.find(student)
-	return student != "" && at >= 0 && at != m.at
+// rename gives the work a name. Only work without a name can join that of a classmate.
+func (m *merger) rename(student string) error {
+	if at := m.all.find(student); at < 0 || isSameName(student, m.student) {
+		m.student = student
+		return nil
+	}
+	if m.student != "" {
+		return fmt.Errorf("%s has other work on this computer; switch to it first", student)
+	}
+	m.save()
+	unnamed := m.all[m.at]
+	clear(m.works)
+	if err := m.switchTo(student); err != nil {
+		return err
+	}
+	_, err := m.addFile(unnamed)
+	return err
 }
 
-// wouldTakeOver reports whether a new name would replace another one that has work.
-func (m *merger) wouldTakeOver(student string) bool {
-	return student != "" && m.student != "" && !isSameName(student, m.student) && len(m.works) > 0
-}
-
-// open adds a chosen file, unless it may be another student's. Work without a name can be anybody's.
+// open adds a chosen file, unless it is another student's. A file without a name can be anybody's.
 func (m *merger) open(text string, a *Answer) {
 	f, err := parse(text)
 	hasPuzzles := slices.ContainsFunc(f.Exercises, func(w *work) bool {
 		_, err := w.puzzle()
 		return err == nil
 	})
-	hasOtherName := f.Student != "" && !isSameName(f.Student, m.student)
-	isUnused := m.student == "" && len(m.works) == 0 && len(m.all) == 1
-	if hasPuzzles && hasOtherName && !isUnused {
-		a.Offer = f.Student
-		return
+	if hasPuzzles && f.Student != "" && !isSameName(f.Student, m.student) {
+		err = fmt.Errorf("it belongs to %s", f.Student)
 	}
 	if err == nil && len(f.Exercises) == 0 {
 		err = errors.New("the file contains no puzzles")

@@ -51,8 +51,8 @@ func TestStudentsKeepTheirOwnWork(t *testing.T) {
 				c.ask(tab, Question{Changes: []Change{{Puzzle: id, Answer: student}}})
 				want[[2]string{student, id}] = student
 			case 1:
-				if a := c.ask(tab, Question{Opened: new(saved[other])}); (a.Offer == other) == (student == other) {
-					t.Fatalf("seed %d: %s opens the file of %s, with the offer %q", seed, student, other, a.Offer)
+				if a := c.ask(tab, Question{Opened: new(saved[other])}); (a.NotOpened == "") != (student == other) {
+					t.Fatalf("seed %d: %s opens the file of %s, with the error %q", seed, student, other, a.NotOpened)
 				}
 			default:
 				student = other
@@ -67,24 +67,17 @@ func TestStudentsKeepTheirOwnWork(t *testing.T) {
 	}
 }
 
-func TestANewNameTakesWorkOnlyAfterAsking(t *testing.T) {
+func TestOnlyUnnamedWorkJoinsAClassmates(t *testing.T) {
 	c := &computer{t: t, keeper: &Keeper{}}
-	c.ask(0, Question{Student: "Ida", Changes: []Change{{Puzzle: "p-elect", Hints: 1}}})
-	for _, x := range []struct {
-		q       Question
-		student string
-		asks    bool
-	}{
-		{Question{Student: "Olaf"}, "Ida", true},
-		{Question{Student: "IDA"}, "IDA", false},
-		{Question{Student: "Ida Teal", Renames: true}, "Ida Teal", false},
-		{Question{SwitchTo: new("Olfa")}, "Olfa", false},
-		{Question{Student: "Olaf"}, "Olaf", false}, // there is no work to take
-		{Question{Student: "Ida Teal", Renames: true}, "Olaf", false},
-	} {
-		if a := c.ask(0, x.q); a.Student != x.student || a.MayRename != x.asks {
-			t.Errorf("%+v: the work is %s's, and MayRename is %v", x.q, a.Student, a.MayRename)
-		}
+	c.ask(0, Question{Changes: []Change{{Puzzle: "p-split", Hints: 1}}})
+	c.ask(0, Question{SwitchTo: new("Ida")})
+	c.ask(0, Question{Changes: []Change{{Puzzle: "p-elect", Hints: 1}}, SwitchTo: new("Olaf")})
+	if a, err := c.keeper.Merge(&stage.House{}, Question{Stored: c.stored, Student: "IDA"}); err == nil {
+		t.Errorf("Olaf has taken Ida's name: %+v", a)
+	}
+	c.ask(0, Question{SwitchTo: new("")})
+	if a := c.ask(0, Question{Student: "IDA"}); a.Student != "Ida" || len(a.Puzzles) != 2 || len(a.Others) != 0 {
+		t.Errorf("got %+v, want only Ida, with both puzzles", a)
 	}
 }
 

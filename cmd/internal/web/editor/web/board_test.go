@@ -104,7 +104,7 @@ func TestManyTabs(t *testing.T) {
 // TestNewerWork checks that the page leaves alone what a newer Parley has stored in the browser.
 func TestNewerWork(t *testing.T) {
 	p, _ := openEditor(t, nil, 1440, 900, false)
-	got := browser.Eval[string](p, `[{text: "old"}, {version: 3, text: "new"}].map((stored) => {
+	got := browser.Eval[string](p, `[{text: "old"}, {version: 4, text: "new"}].map((stored) => {
 		localStorage.setItem("parley.workbench", JSON.stringify(stored));
 		const kept = new parley.workbench.kept.constructor();
 		return [kept.text, kept.keep({text: "mine"}), JSON.parse(localStorage.getItem("parley.workbench")).text].join();

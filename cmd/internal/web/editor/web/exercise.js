@@ -103,7 +103,7 @@ export class Exercise {
       `Correct on the first try: ${asked.filter((q) => q.sign === "yes").length} of ${count(asked.length, "prediction")}.`),
       x.scene && h("p", {}, h("a.btn.main", { href: `#stage=${x.scene}` }, "Step through these logs")),
       next("See the outcome"), h("h3", {}, "Now change the file"), markdown(x.brief[1].replace(/^\d+/, "1"))]); // the first steps were for the command line
-    this.fill(parts.predictions, !predicting && asked.map((q) => [q.truth, q.says, q.options.length && q.now]), () => [h("h3", {}, "Your predictions"), h("ul", {}, asked.map((q) => this.prediction(q)))]);
+    this.fill(parts.predictions, !predicting && asked.map((q) => [q.truth, q.says, q.right, q.options.length && q.now]), () => [h("h3", {}, "Your predictions"), h("ul", {}, asked.map((q) => this.prediction(q)))]);
     this.fill(parts.words, !predicting && own.length, () => [h("h3", {}, "In your own words"), own.map((q) => this.ownWords(q))]);
     this.fill(parts.hints, x.hints.length, () => [h("h3", {}, "Hints"), h("ol", {}, x.hints.map((text) => h("li", {}, text)))]);
     this.fill(parts.solved, x.solution,
@@ -123,7 +123,7 @@ export class Exercise {
       ? "Your passing result and file are saved, so you can keep experimenting."
       : "You have passed this exercise.";
     this.fill(parts.passed, work.passed_at && [Boolean(work.passed_files)], () => [
-      h("p", {}, passedNote), this.handIn.form()]);
+      h("p", {}, passedNote), this.handIn.form().el]);
     this.fill(parts.checks, checked && [checked.checks, checked.tries], () => [lines(checked.checks),
       checked.tries && [h("p.sub", {}, `The scenario was run ${count(checked.tries.length, "time")}, with different delays each time:`),
         lines(toldOnce(checked.tries), ".tries")]]);
@@ -170,14 +170,14 @@ export class Exercise {
   }
 
   /** prediction shows the student's first answer. Beside it is the right answer, if the student
-      already knows it. Otherwise the student can choose again. */
+      already knows it. Until her answer is right, she can choose again. */
   prediction(q) {
     const latest = q.options.find((o) => o.value === q.now)?.label ?? q.now;
     const answers = [inWords("You said: ", q.first, q.options)];
+    if (!q.right && latest && latest !== q.first) answers.push(inWords("Then you said: ", latest, q.options));
     if (q.truth) answers.push(inWords("What happened: ", q.truth, q.truth === q.first ? [] : q.options));
-    else if (latest && latest !== q.first) answers.push(inWords("Then you said: ", latest, q.options));
     return h("li", {}, h("p", {}, q.ask), h("p.beside", {}, sign(q.sign), answers),
-      h("p.sub", {}, q.says), q.truth ? null
+      h("p.sub", {}, q.says), q.right ? null
         : this.choice({ ...q, now: "" }, "Try again for half the points:", () => this.correct()));
   }
 
@@ -272,6 +272,7 @@ export function exercises(list, kept, open, form) {
   });
   const wrong = h("p", { role: "alert" });
   const choose = async ({ fresh }) => {
+    if (!form.mayBegin()) return;
     try {
       await open(fresh);
       el.close();
@@ -293,9 +294,9 @@ export function exercises(list, kept, open, form) {
   } });
   const buttons = h("p.row", {},
     h("button.btn", { type: "button", onclick: () => pick.click() }, "Open your teacher's exercise"), pick,
-    h("button.btn", { type: "button", onclick: openPuzzles }, "Raft puzzles"));
+    h("button.btn", { type: "button", onclick: (e) => form.mayBegin() && openPuzzles(e) }, "Raft puzzles"));
   const commands = list.filter((x) => x.command).map((x) => h("p.sub", {}, x.command));
-  const el = dialog("Exercises", buttons, wrong, form, choices(rows, choose), commands);
+  const el = dialog("Exercises", buttons, wrong, form.el, choices(rows, choose), commands);
 }
 
 /**

@@ -28,7 +28,7 @@ import { HandIn } from "./handin.js";
 import { Form } from "./form.js";
 import { Panes } from "./panes.js";
 import { Stage, askServer } from "./stage/stage.js";
-import { inBrowser } from "./puzzles/progress.js";
+import { BrowserRoster, DiskRoster } from "./roster.js";
 import { TalksPane } from "./talks.js";
 import { fileIn, linkTo } from "./share.js";
 import { changedLines } from "./changes.js";
@@ -53,7 +53,7 @@ class Workbench {
     const text = local ? opening.text : this.kept.text || opening.text;
     this.make(text);
     this.openFile = local ? new OpenFile(this.editor.text)
-      : new OpenFile(this.kept.text ? this.kept.from : opening.text, this.kept.read().original, this.kept.read().name);
+      : new OpenFile(this.kept.text ? this.kept.from : opening.text, this.kept.original, this.kept.name);
     this.build();
     if (!local && !location.hash && this.kept.isEmpty) this.greeting.open();
     const onchange = () => afterPress(() => this.showState());
@@ -106,8 +106,10 @@ class Workbench {
         this.editor.replace((await this.ask("edit", { text: this.editor.text, change: { plan: this.openFile.plan, ...change } })).text);
       },
     });
-    this.handIn = new HandIn(this.kept, { verify: (work) => this.verify(work), list: (words) => this.exercises(words),
-      leave: () => this.written().then(() => this.exercise.queue).then(() => this.closeExercise()) });
+    const settle = () => this.written().then(() => this.exercise.queue);
+    this.roster = new BrowserRoster(this.kept, { merge: (question) => this.engine.ask("progress", question), settle, putAway: () => this.putAway() });
+    this.handIn = new HandIn(this.roster, { verify: (work) => this.verify(work), list: (words) => this.exercises(words),
+      leave: () => settle().then(() => this.closeExercise()) });
     this.exercise = new Exercise({ kept: this.kept, handIn: this.handIn, list: () => this.exercises(),
       write: (text) => this.editor.replace(text), say: (words) => this.notices.say(words),
       ask: (data, onProgress) => this.engine.ask("exercise", data, onProgress), outcome: () => this.tab("outcome"), onshow: (x) => this.exerciseChanged(x), onresult: () => this.panes.show("Task"),
@@ -118,8 +120,7 @@ class Workbench {
         if (NARROW.matches) this.exercise.showTask();
         this.changed();
       } });
-    this.stage = new Stage((question) => this.engine.ask("stage", question),
-      inBrowser((question) => this.engine.ask("progress", question)), true, this.isOnWebSite);
+    this.stage = new Stage((question) => this.engine.ask("stage", question), this.roster, true, this.isOnWebSite);
     this.stage.puzzles.list.exercises = {
       hasWork: () => !this.opening.file && this.handIn.begun.length > 0,
       open: () => {
@@ -536,8 +537,23 @@ class Workbench {
     this.openExample();
   }
 
-  openExample() {
-    this.kept.leave(null);
+  /** putAway stores what is open, and closes it for the next student. If the browser cannot store it, it stays open, and putAway returns false. */
+  putAway() {
+    if (this.opening.file || this.greeting.isOpen) return true;
+    if (!this.kept.keep({ ...this.file, board: this.openFile.quick })) return false;
+    this.openExample(this.hasOwnFile ? this.file : null);
+    return true;
+  }
+
+  /** hasOwnFile says that the open file is neither an exercise nor the example that the page opens with. */
+  get hasOwnFile() {
+    return !this.kept.exercise && this.editor.text !== this.opening.text;
+  }
+
+  /** openExample adds a file, if it gets one, to the recent ones. */
+  openExample(file = null) {
+    this.before = null;
+    this.kept.leave(file);
     const example = this.opening.list.examples.find((one) => one.text === this.opening.text);
     this.replaceFile({ title: "", ...example, text: this.opening.text }, this.opening.text, null);
   }
@@ -552,12 +568,15 @@ class Workbench {
   /** exercises shows the list in place of any other dialog, with a message if there are words. */
   exercises(words) {
     document.querySelector("dialog[open]")?.close();
-    const form = this.handIn.form(words);
-    exercises(this.opening.list?.exercises ?? [], this.kept.exercises, async (fresh) => {
-      const now = await this.exercise.restore(fresh, this.kept.exercises[fresh.work.lesson]);
-      this.open({ title: now.title, text: now.work.text }, fresh.work.text, now);
+    const form = this.handIn.form();
+    const { exercises: mine } = this.kept;
+    exercises(this.opening.list?.exercises ?? [], mine, async (fresh) => {
+      const now = await this.exercise.restore(fresh, mine[fresh.work.lesson]);
+      if (mine === this.kept.exercises) this.open({ title: now.title, text: now.work.text }, fresh.work.text, now); // unless another student has taken over
     }, form);
-    if (words) form.querySelector("input").focus();
+    if (!words) return;
+    form.say(words);
+    form.name.focus();
   }
 
   /** receiveLink opens what the page's address names: a file, or a moment of the present file. */
@@ -631,19 +650,19 @@ class Workbench {
 
   /** forget offers to remove files from the browser. The example that the page opens with replaces the open one. */
   forget() {
-    const own = () => !this.exercise.now && this.editor.text !== this.opening.text;
-    const work = () => this.kept.students.map(({ owner, student }) => ({ owner, title: student ? `${student}'s exercises` : "Exercises without a name" }));
+    const isOnlyFiles = (s) => s.owner === this.kept.owner && !s.student && !s.puzzles.length && !Object.keys(s.exercises).length; // each has its own line
+    const work = () => this.kept.students.filter((s) => !isOnlyFiles(s))
+      .map(({ owner, student }) => ({ owner, title: `${student ? `${student}'s` : "Unnamed"} exercises, puzzles and files` }));
     if (this.exercise.now) this.keep(); // the list has only what is stored
-    forgetFiles(() => [...(own() ? [this.file] : []), ...this.kept.recent, ...work()], async (files) => {
+    forgetFiles(() => [...(this.hasOwnFile ? [this.file] : []), ...this.kept.recent, ...work()], async (files) => {
       const texts = files.flatMap((file) => file.text ?? []);
       const owners = files.flatMap((file) => file.owner ?? []);
-      if (owners.includes(this.kept.owner)) await this.handIn.hooks.leave();
       this.before = null;
-      if (own() && texts.includes(this.editor.text)) {
+      if (this.hasOwnFile && texts.includes(this.editor.text)) {
         texts.push(this.kept.text); // what was stored before the last change
         this.openExample();
       }
-      return this.kept.forget(texts) && this.kept.forgetWork(owners);
+      return this.kept.forget(texts) && this.roster.forget(owners, () => this.openExample());
     });
   }
 
@@ -674,7 +693,7 @@ class Workbench {
     const link = far ? await linkTo(this.editor.text) : "";
     const noLink = far ? await fileIn(new URL(link).hash).then(() => "", () => "This file is too large for a link. Send the file itself.")
       : "This page is on your own computer, so a link would not work for anyone else. Send the file instead.";
-    dialogs.share({ link, noLink, text: this.editor.text, name: this.fileName, forTeacher: this.exercise.now && this.handIn.form() });
+    dialogs.share({ link, noLink, text: this.editor.text, name: this.fileName, forTeacher: this.exercise.now && this.handIn.form().el });
   }
 
   get fileName() {
@@ -687,7 +706,7 @@ class Workbench {
     const title = given === "untitled" && this.opening.file ? this.opening.file.replace(/^.*[/\\]|\.ya?ml$/g, "") : given; // the engine gets no name
     setText(this.title, title);
     this.title.title = title;
-    document.title = `${title} · Parley`;
+    (this.stage.isOpen ? this.stage.before : document).title = `${title} · Parley`; // the stage has a title of its own
   }
 
   showState() {
@@ -770,7 +789,7 @@ function typing(target) {
 watchPresses();
 const opening = JSON.parse(document.getElementById("data").textContent);
 const workbench = opening.onlyStage ? null : new Workbench(opening);
-const stage = workbench?.stage ?? new Stage(askServer, (question) => askServer(question, "progress"), false, false);
+const stage = workbench?.stage ?? new Stage(askServer, new DiskRoster((question) => askServer(question, "progress")), false, false);
 stage.followAddress();
 document.documentElement.dataset.ready = "yes";
 export { fileIn, linkTo, stage, workbench };

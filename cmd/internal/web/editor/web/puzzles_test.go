@@ -21,10 +21,17 @@ import (
 // solver gives the page functions that wait for the puzzle, and return all that it says.
 const solver = `(() => {
 	const {puzzles} = parley.stage, all = (selector) => [...puzzles.el.querySelectorAll(selector)];
-	window.said = async () => (await puzzles.turns, await puzzles.progress.turns, puzzles.el.innerText);
+	window.said = async () => {
+		for (let last; last !== puzzles.progress.turns;) { // a click can make one merge after another
+			await puzzles.turns;
+			await (last = puzzles.progress.turns);
+			await scheduler.yield();
+		}
+		return puzzles.el.innerText;
+	};
 	const after = (go) => new Promise((done) => (addEventListener("hashchange", () => done(said()), {once: true}), go()));
 	window.visit = (address) => after(() => location.hash = "stage=" + address);
-	window.resume = (address) => puzzles.progress.add({puzzle: address.split(".")[0], address}).then(() => visit(address));
+	window.resume = (address, [puzzle] = address.split(".")) => puzzles.progress.add({puzzle, address}).then(() => visit(puzzle + ".0"));
 	window.goBack = () => after(() => history.back());
 	window.named = (words) => all(".btn, .link").find((el) => el.textContent === words && el.checkVisibility());
 	window.click = (words, el = named(words)) => el.href ? after(() => el.click()) : (el.click(), said());
@@ -37,8 +44,8 @@ const solver = `(() => {
 	window.openFile = (text) => {
 		const chosen = new DataTransfer();
 		chosen.items.add(new File([text], "old.json"));
-		puzzles.list.picker.files = chosen.files;
-		return puzzles.list.open().then(said);
+		puzzles.list.form.picker.files = chosen.files;
+		return puzzles.list.form.open().then(said);
 	};
 	return said();
 })()`
@@ -188,7 +195,7 @@ func TestOnlyOwnClicksChangeProgress(t *testing.T) {
 	mustGive(t, p, []trial{
 		{`visit("p-elect.9.t2n7")`, "do not count"},
 		{`click("Try it yourself").then(() => click("Next"))` + attempt, ".t1n;"}, // it continues her attempt
-		{`visit("p-elect.0.t2n7").then(() => ` + timeOut(1) + `)` + attempt, "p-elect.1.t1;"},
+		{`click("Start again").then(() => ` + timeOut(1) + `)` + attempt, "p-elect.1.t1;"},
 		{`click("Undo move").then(() => ` + timeOut(2) + `)` + attempt, "p-elect.1.t2;"},
 		{`goBack().then(() => click("Redo"))` + attempt, "p-elect.1.t2;"},
 		{`click("Next")` + attempt, ".t1n;"}, // her earlier run is still hers
@@ -219,7 +226,7 @@ func TestPuzzlesOnASharedComputer(t *testing.T) {
 		return fmt.Sprintf(`openFile(JSON.stringify({student: %q, exercises: [{format: "parley-lesson", version: 1,
 			lesson: "p-elect", text: "p-elect.9.t2n7", first_answers: {why: %q}}]}))`, student, answer)
 	}
-	const file, name = "parley.stage.puzzles.progress.now.file", "parley.stage.puzzles.list.name"
+	const file, name = "parley.stage.puzzles.progress.now.file", "parley.stage.puzzles.list.form.name"
 	typeName := func(student string) string {
 		return fmt.Sprintf(`(%s.value = %q, %[1]s.dispatchEvent(new Event("input")), said())`, name, student)
 	}
@@ -227,9 +234,9 @@ func TestPuzzlesOnASharedComputer(t *testing.T) {
 	p := openPuzzles(t, folder, false)
 	mustGive(t, p, []trial{
 		{`resume("p-split.6.t1t2t3d1d8").then(() => visit("puzzles"))`, "1 question is still unanswered"},
-		{open("Ida", "majority"), "the work here has no name yet"},
+		{open("Ida", "majority"), "The work here has no name yet"},
 		{`click("Both are mine")`, "2 of 18 solved"},
-		{open("Olaf", "term"), "belongs to Olaf, and the work here is Ida's"},
+		{open("Olaf", "term"), "belongs to Olaf. The work here is Ida's"},
 	})
 	p.MustBeAccessible("the offer to switch")
 	mustGive(t, p, []trial{
@@ -239,7 +246,7 @@ func TestPuzzlesOnASharedComputer(t *testing.T) {
 		{typeName("Ida"), "Switch to Ida"},
 		{`click("Save for your teacher")`, "Not saved"},
 		{typeName("Kim"), "Switch to Kim"},
-		{`click("Save for your teacher")`, "Not saved: the work here is Olaf's"},
+		{`click("Save for your teacher")`, "Not saved. The work here is Olaf's"},
 		{`named("It is mine: save as Kim").textContent + ` + file, `"student": "Olaf"`},
 		{`click("Switch to Kim")`, "0 of 18 solved"},
 	})

@@ -26,13 +26,13 @@ export function toldApart(file, all) {
 
 /** @param {Stored} file */
 function noteOn({ at, owner }) {
-  if (owner !== undefined) return "answers, files and points";
+  if (owner !== undefined) return "answers, points and recent files";
   return at ? WHEN.format(at) : "open now";
 }
 
 /**
  * forgetFiles lists the stored files, each with a button that removes it.
- * @param {() => Stored[]} list the open file has no time, and a student's exercises have an owner
+ * @param {() => Stored[]} list the open file has no time, and a student's work has an owner
  * @param {(files: Stored[]) => Promise<boolean>} forget returns whether the browser has removed them
  */
 export function forgetFiles(list, forget) {

@@ -100,7 +100,7 @@ func TestExercisesInASharedBrowser(t *testing.T) {
 
 	run(`window.otherTab = new parley.workbench.kept.constructor(), otherTab.exercise = Object.keys(otherTab.exercises)[0], typeName("Ben")`)
 	click("Save for your teacher")
-	says("Not saved: the work here is Ana's.")
+	says("Not saved. The work here is Ana's.")
 	p.MustBeAccessible("the offer to switch")
 	click("Switch to Ben")
 	says("Switched to Ben.")
@@ -116,7 +116,7 @@ func TestExercisesInASharedBrowser(t *testing.T) {
 	says("What happened: lapsed")
 
 	run(`parley.workbench.forget(), document.querySelector("[aria-label^='Forget: Ana']").click()`)
-	says("Removed: Ana's exercises.")
+	says("Removed: Ana's exercises")
 	reload()
 	p.Await(`!localStorage.getItem("parley.workbench").includes("Ana")`)
 	run(list)
@@ -124,6 +124,7 @@ func TestExercisesInASharedBrowser(t *testing.T) {
 	run(list + `, openFile('{"student": "Ana", "exercises": [{"lesson": "p-elect", "text": ""}]}')`)
 	says("Nothing was changed: the file has puzzles")
 	run(fmt.Sprintf(`openFile(%q)`, saved))
+	click("Both are mine")
 	says("mine.json was added to your work.")
 	click("1. A commit")
 	says("Ana's work")
@@ -134,7 +135,7 @@ func TestExercisesInASharedBrowser(t *testing.T) {
 	click("Switch to Ben")
 	says("Switched to Ben.")
 	run(fmt.Sprintf(`openFile(%q)`, saved))
-	says("mine.json belongs to Ana, and the work here is Ben's.")
+	says("mine.json belongs to Ana. The work here is Ben's.")
 	click("Switch to Ana")
 	says("Switched to Ana. mine.json was added")
 }

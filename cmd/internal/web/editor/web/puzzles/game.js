@@ -17,7 +17,7 @@ export class Game {
     this.clicks = clicks;
     this.frames = frames;
     this.isSolution = scene !== puzzle.id;
-    this.isOwn = !this.isSolution && !clicks; // the student has made all its clicks
+    this.isOwn = false; // it is the student's attempt, and not a link's
     this.hasMoved = false; // she has added to them since it was opened
     this.hasDropped = false; // steps are gone, to which the browser's Back must return
     this.note = ""; // why the last click has made no step
@@ -70,7 +70,6 @@ export class Game {
     this.note = answer.note ?? "";
     if (answer.frames || !drops) this.clicks = answer.clicks;
     if (!answer.frames) return;
-    if (this.at === 0 && !this.isSolution) this.isOwn = true; // no click of a link is left
     this.hasMoved = true;
     this.hasDropped = drops;
     this.frames.splice(answer.from, Infinity, ...answer.frames);

@@ -1,13 +1,14 @@
 // The band above a puzzle: its task, its clauses, and what to do now.
 
-import { h, put } from "../../../shared/dom.js";
+import { h, patch, put } from "../../../shared/dom.js";
 import { sign } from "../../../shared/outcome.js";
 import { button } from "../stage/parts.js";
+import { LIST, linkTo } from "./attempts.js";
 
 /** @typedef {import("./types.js").Puzzle} Puzzle */
 /**
  * @typedef {{puzzle: Puzzle, verdict: import("./types.js").Verdict, isSolution: boolean, isOwn: boolean,
- *   isAsking: boolean, isAnswered: boolean, hint: number, onward: {words: string, href: string}, own: string}} View
+ *   isAsking: boolean, isAnswered: boolean, hint: number, onward: {words: string, href: string}, student: string}} View
  */
 
 const MOVES = { remove: "remove nodes", veto: "veto", amend: "amend once", retry: "retry", snapshot: "take snapshots",
@@ -30,10 +31,11 @@ export class Goal {
 
   /** @param {View} view */
   show(view) {
-    const { puzzle, verdict, isOwn } = view;
+    const { puzzle, verdict, isOwn, student } = view;
     this.el.classList.toggle("solved", Boolean(verdict.solved) && isOwn);
     this.el.classList.toggle("dead", Boolean(verdict.deadEnd));
-    put(this.task, h("p", {}, puzzle.task), h("small", {}, `Raft paper, ${puzzle.paper}`));
+    const whose = isOwn && student !== "" && [` · ${student}'s work · `, h("a", { href: LIST }, "Not you?")];
+    patch(this.task, [h("p", {}, puzzle.task), h("small", {}, `Raft paper, ${puzzle.paper}`, whose)]);
     put(this.ticks, verdict.ticks.map(({ text, held, now }) => h("li", {}, sign(held ? "yes" : ""),
       h("span", {}, text, h("span.sr", {}, held ? ": met" : ": not met")), h("small", {}, now))));
     const parts = this.advice(view);
@@ -51,7 +53,7 @@ export class Goal {
     }
     if (!isOwn) {
       const state = verdict.solved ? "Goal reached." : "Click “Next” to step through it.";
-      const tryIt = h("a.btn", { href: view.own }, "Try it yourself");
+      const tryIt = h("a.btn", { href: linkTo(puzzle) }, "Try it yourself");
       if (isSolution) return side("A solution", `${state} Watching does not count as solving the puzzle.`, tryIt);
       return side("From a link", `${state} These moves, and any that you add, do not count as your work.`, tryIt);
     }

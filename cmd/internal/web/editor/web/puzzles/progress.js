@@ -4,69 +4,17 @@
 /** @typedef {import("./types.js").Merge} Merge */
 /** @typedef {import("./types.js").Merged} Merged */
 
-const KEY = "parley.puzzles";
 const PAUSE = 300; // ms after the last click until an attempt is stored
-
-/**
- * inBrowser returns a merge that stores its result in the browser.
- * @param {Merge} merge
- * @returns {Merge}
- */
-export function inBrowser(merge) {
-  return async (question) => {
-    for (;;) {
-      const stored = read();
-      const merged = await merge({ ...question, stored });
-      if (read() !== stored) continue; // another tab was quicker
-      const notStored = write(merged);
-      if (notStored && "switchTo" in question) throw new Error(notStored); // the page has the only copy of the work
-      return { ...merged, notStored };
-    }
-  };
-}
-
-/** hasPuzzleWork says whether this browser has stored a puzzle of the present student. */
-export function hasPuzzleWork() {
-  try {
-    const stored = JSON.parse(read());
-    return (stored.students?.[0] ?? stored).exercises?.length > 0;
-  } catch {
-    return false;
-  }
-}
-
-function read() {
-  try {
-    return localStorage.getItem(KEY) ?? "";
-  } catch {
-    return ""; // write says that the browser stores nothing
-  }
-}
-
-/**
- * write returns why it has stored nothing, or "".
- * @param {Merged} merged
- */
-function write({ store, notStored }) {
-  if (notStored) return `cannot read ${KEY} from this browser's storage, so it was left unchanged: ${notStored}`;
-  try {
-    localStorage.setItem(KEY, store);
-    return "";
-  } catch {
-    return "this browser's storage is full or turned off";
-  }
-}
+/** @type {Merged} */
+const NOTHING = { file: "", student: "", puzzles: {} };
 
 export class Progress {
-  /**
-   * @param {Merge} merge
-   * @param {(isNews: boolean) => void} onchange after each merge; news is more than another attempt
-   */
-  constructor(merge, onchange) {
+  /** @param {Merge} merge */
+  constructor(merge) {
     this.merge = merge;
-    this.onchange = onchange;
-    /** @type {Merged} */
-    this.now = { file: "", student: "", puzzles: {} };
+    /** @type {(isNews: boolean) => void} after each merge; news is more than another attempt */
+    this.onchange = () => {};
+    this.now = NOTHING;
     /** @type {Change[]} */
     this.pending = []; // until a merge has taken them
     /** @type {Change | undefined} */
@@ -75,10 +23,6 @@ export class Progress {
     this.timer = 0;
     /** @type {Promise<Merged | undefined>} */
     this.turns = Promise.resolve(undefined);
-    const refresh = () => this.now.file && this.sync();
-    window.addEventListener("focus", refresh); // another tab may have solved more
-    document.addEventListener("visibilitychange", refresh);
-    window.addEventListener("storage", (e) => e.key === KEY && e.newValue && refresh());
   }
 
   /**
@@ -89,9 +33,9 @@ export class Progress {
     return this.now.puzzles[id] ?? { puzzle: id };
   }
 
-  /** @param {{id: string}} puzzle */
-  linkTo(puzzle) {
-    return `#stage=${this.of(puzzle).address ?? puzzle.id}`;
+  /** refresh takes in the work of other tabs, once the puzzles are in use. */
+  async refresh() {
+    if (this.now.file) await this.sync();
   }
 
   /** @param {Change} change */
@@ -112,7 +56,7 @@ export class Progress {
 
   /**
    * sync stores the changes, and takes in those of other tabs. It gives nothing if the engine does not answer.
-   * @param {{opened?: string, student?: string, renames?: boolean, switchTo?: string}} [more]
+   * @param {{opened?: string, student?: string, switchTo?: string}} [more]
    */
   sync(more) {
     clearTimeout(this.timer);
@@ -133,6 +77,22 @@ export class Progress {
       }
     });
     return this.turns;
+  }
+
+  /**
+   * handOver changes the student between two merges, so that none has the clicks of one and the work of the other.
+   * @param {() => void} change throws an error if the student stays
+   */
+  async handOver(change) {
+    await this.refresh();
+    const isInUse = Boolean(this.now.file);
+    const changed = this.turns.then(() => {
+      change();
+      Object.assign(this, { now: NOTHING, pending: [], attempt: undefined, problem: "" });
+    });
+    this.turns = changed.then(() => this.now, () => this.now);
+    await changed;
+    if (isInUse) await this.sync();
   }
 
   /** shown leaves out the addresses, since a part that is drawn again under the mouse loses its click. */

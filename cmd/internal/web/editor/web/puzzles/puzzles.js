@@ -2,18 +2,18 @@
 // verdict that comes with each frame. Its links are addresses of the stage, so the browser's Back works.
 
 import { h, patch, put, setText } from "../../../shared/dom.js";
+import { KEY } from "../keep.js";
 import { StageCard } from "../stage/card.js";
-import { copyLinkButton, keepingFocus, sentenceOf } from "../stage/parts.js";
-import { Game } from "./game.js";
+import { button, copyLinkButton, keepingFocus, sentenceOf } from "../stage/parts.js";
+import { LIST, keep, linkTo, markOf, openGame } from "./attempts.js";
 import { Goal } from "./goal.js";
 import { PuzzleList } from "./list.js";
 import { Messages } from "./messages.js";
 import { Nodes } from "./nodes.js";
-import { Progress } from "./progress.js";
 import { Question } from "./question.js";
 import { Steps } from "./steps.js";
 
-export const LIST = "#stage=puzzles";
+/** @import {Game} from "./game.js" */
 
 const isList = (/** @type {string} */ address) => /^puzzles\.*$/.test(address);
 
@@ -25,18 +25,21 @@ export function isOfPuzzles(address) {
 export class Puzzles {
   /**
    * @param {(question: object) => Promise<import("../stage/stage.js").Answer>} ask
-   * @param {import("./types.js").Merge} merge
+   * @param {import("../roster.js").Roster} roster
    * @param {import("../stage/address.js").AddressBar} addressBar
    * @param {HTMLElement} brand
    */
-  constructor(ask, merge, addressBar, brand) {
+  constructor(ask, roster, addressBar, brand) {
     this.ask = ask;
     this.addressBar = addressBar;
     /** @type {import("./types.js").Puzzle[]} */
     this.all = [];
     /** @type {Game | undefined} */
     this.game = undefined; // none on the list
+    /** @type {HTMLElement | undefined} stands in place of a solution until the student agrees to see it */
+    this.warning = undefined;
     this.stage = ""; // the id of the nodes in the engine
+    this.student = ""; // who has opened the game
     this.chosen = 0;
     this.hint = 0; // the one that is shown
     this.isAsking = true; // once it is solved, the question stands in place of the messages
@@ -46,8 +49,13 @@ export class Puzzles {
 
     const press = (/** @type {object} */ click) => this.play((game) => game.send(click));
     const open = (/** @type {number} */ id) => this.openCard("message", id);
-    this.progress = new Progress(merge, (isNews) => (isNews || !this.game && !this.visits) && this.show());
-    this.list = new PuzzleList(this.progress);
+    this.progress = roster.progress;
+    this.progress.onchange = (isNews) => (isNews || !this.game && !this.visits) && this.show();
+    const refresh = () => this.progress.refresh();
+    window.addEventListener("focus", refresh);
+    document.addEventListener("visibilitychange", refresh);
+    window.addEventListener("storage", (e) => e.key === KEY && refresh());
+    this.list = new PuzzleList(roster);
     this.goal = new Goal({ hint: (n) => this.showHint(n), ask: (is) => this.showQuestion(is),
       leaveDeadEnd: () => this.play((game) => game.leaveDeadEnd()),
       useSolution: () => this.progress.add({ puzzle: this.game.puzzle.id, solutionUsed: true }) });
@@ -84,8 +92,9 @@ export class Puzzles {
   /**
    * visit opens an address. One that does not open leads to the list.
    * @param {string} address
+   * @param {string | null} mark what the browser's history has with it
    */
-  visit(address) {
+  visit(address, mark = history.state) {
     this.visits++;
     this.inTurn(async () => {
       const before = this.game;
@@ -97,21 +106,49 @@ export class Puzzles {
         this.all = puzzles;
         this.nodes.rule.switches = switches;
       }
-      this.game = undefined;
+      this.game = this.warning = undefined;
       if (isList(address)) return;
       const [scene] = address.split(".");
       const puzzle = this.all.find((p) => p.id === scene || p.solution.startsWith(`${scene}.`));
       if (!puzzle) throw new Error(`unknown puzzle “${scene.slice(0, 40)}”. Choose one from the list`);
-      this.game = new Game(this.ask, puzzle, await this.ask({ do: "open", address, stage: this.stage }));
-      this.game.isOwn ||= this.isStored(this.game) || history.state === this.markOf(this.game);
-      if (this.game.isOwn && this.game.clicks) this.writeAddress(this.game);
-      if (puzzle !== before?.puzzle) this.chosen = this.hint = 0;
+      this.game = await openGame({ ask: this.ask, progress: this.progress, puzzle, address, mark, stage: this.stage });
+      if (!this.game) {
+        this.warning = this.warningOf(puzzle, address);
+        return;
+      }
+      if (this.game.clicks && this.game.isOwn) this.writeAddress(this.game);
+      const { student } = this.progress.now;
+      if (puzzle !== before?.puzzle || student !== this.student) this.chosen = this.hint = 0;
+      this.student = student;
       this.isAsking = true;
       this.card.open("");
       this.show();
       this.el.scrollTop = 0;
       this.home.focus({ preventScroll: true });
     });
+  }
+
+  /**
+   * @param {import("./types.js").Puzzle} puzzle
+   * @param {string} address
+   */
+  warningOf(puzzle, address) {
+    const agree = () => {
+      this.progress.add({ puzzle: puzzle.id, solutionUsed: true });
+      this.visit(address);
+    };
+    return h("main.puzzle-warning", { tabindex: -1 }, h("h2", {}, `This link shows a solution to puzzle ${puzzle.number}.`),
+      h("p", {}, "Your submission will show that you viewed it."),
+      h("p.row", {}, h("a.btn.main", { href: linkTo(puzzle) }, "Try it yourself"), button("", "Show the solution", agree),
+        h("a.btn", { href: LIST }, "All puzzles")));
+  }
+
+  /** startAgain begins a new attempt, which replaces the stored one with its first move. */
+  startAgain() {
+    const { id } = this.game.puzzle;
+    const mark = markOf({ scene: id, clicks: "" }, this.progress);
+    this.addressBar.write(`${id}.0`, true, mark);
+    this.visit(`${id}.0`, mark);
   }
 
   /** @param {(game: Game) => unknown} action */
@@ -126,41 +163,16 @@ export class Puzzles {
       this.isAsking = !wasSolved || this.isAsking && !isAnswered;
       this.card.open(""); // it covers the logs, which show what a click does
       this.writeAddress(game);
-      await this.keep();
+      await keep(game, this.progress);
       if (game.frame.goal.solved && !wasSolved) this.goal.el.scrollIntoView({ block: "nearest" });
     });
   }
 
   /** @param {Game} game */
   writeAddress(game) {
-    const mark = game.isOwn ? this.markOf(game) : null;
+    const mark = game.isOwn ? markOf(game, this.progress) : null;
     if (this.el.isConnected && !this.visits) this.addressBar.write(game.address(), game.hasDropped, mark);
     game.hasDropped = false;
-  }
-
-  /**
-   * markOf returns what the browser's history keeps with a student's own run. It is not part of a link, but it
-   * outlasts a reload and the Back button.
-   * @param {Game} game
-   */
-  markOf({ scene, clicks }) {
-    return JSON.stringify([this.progress.now.student, scene, clicks]);
-  }
-
-  /** @param {Game} game */
-  isStored(game) {
-    return game.isRunOf(this.progress.of(game.puzzle).address);
-  }
-
-  /** keep stores a solved puzzle before the page calls it solved. Stepping through an earlier run replaces no attempt. */
-  async keep() {
-    const { game, progress } = this;
-    const { puzzle, solved, solutionUsed } = progress.of(game.puzzle);
-    const solving = game.frames.findIndex((f) => f.goal.solved);
-    if (game.isSolution && !solutionUsed) await progress.add({ puzzle, solutionUsed: true });
-    if (!game.isOwn || solved) return;
-    if (solving >= 0) await progress.add({ puzzle, address: game.address(solving) });
-    else if (game.hasMoved || game.clicks && this.isStored(game)) progress.addSoon({ puzzle, address: game.address() });
   }
 
   /** @param {KeyboardEvent} e */
@@ -212,7 +224,7 @@ export class Puzzles {
 
   /** home gets the focus when its element has gone. */
   get home() {
-    if (!this.game) return this.list.el;
+    if (!this.game) return this.warning ?? this.list.el;
     if (!this.question.el.hidden) return this.question.el;
     return this.steps.next.disabled ? this.steps.back : this.steps.next;
   }
@@ -221,7 +233,7 @@ export class Puzzles {
     if (!this.el.isConnected) return;
     const { game, progress: { problem } } = this;
     const title = game ? `Puzzle ${game.puzzle.number}: ${game.puzzle.title}` : "Raft puzzles";
-    const parts = game ? [this.board, this.steps.el] : [this.list.el];
+    const parts = game ? [this.board, this.steps.el] : [this.warning ?? this.list.el];
     document.title = `${title} · Parley`;
     setText(this.heading, title);
     this.copy.hidden = !game;
@@ -239,24 +251,21 @@ export class Puzzles {
     const dots = this.all.map((puzzle) => {
       const { solved } = this.progress.of(puzzle);
       const title = `${puzzle.number}: ${puzzle.title}${solved ? ", solved" : ""}`;
-      const href = puzzle === present && !solved ? `#stage=${this.game.address()}` : this.progress.linkTo(puzzle);
-      const props = { href, title, "aria-label": title, "aria-current": puzzle === present && "step" };
+      const props = { href: linkTo(puzzle), title, "aria-label": title, "aria-current": puzzle === present && "step" };
       return h(solved ? "a.puzzle-dot.done" : "a.puzzle-dot", props, String(puzzle.number));
     });
-    const again = h("a.btn", { href: `#stage=${present.id}` }, "Start again");
-    return [...dots, h("a.btn", { href: LIST }, "All puzzles"), again];
+    return [...dots, h("a.btn", { href: LIST }, "All puzzles"), button("", "Start again", () => this.startAgain())];
   }
 
   /** @param {Game} game */
   showGame(game) {
     const { puzzle, frame, frames, at, isSolution, isOwn } = game;
-    const { answer = "", solved } = this.progress.of(puzzle);
-    const own = solved ? `#stage=${puzzle.id}` : this.progress.linkTo(puzzle); // a new start would replace her attempt
+    const { answer = "" } = this.progress.of(puzzle);
     const isAsking = isOwn && Boolean(frame.goal.solved && (frame.goal.end || this.isAsking));
     const next = this.all[this.all.indexOf(puzzle) + 1];
-    const onward = { words: next ? "Next puzzle" : "All puzzles", href: next ? this.progress.linkTo(next) : LIST };
+    const onward = { words: next ? "Next puzzle" : "All puzzles", href: next ? linkTo(next) : LIST };
     this.goal.show({ puzzle, verdict: frame.goal, isSolution, isOwn, isAsking, isAnswered: !!answer,
-      hint: this.hint, onward, own });
+      hint: this.hint, onward, student: this.progress.now.student });
     this.nodes.show(game, this.chosen);
     this.nodes.logs.hidden = Boolean(this.card.shows);
     this.card.show({ frames, at, whole: frame, chosen: this.chosen, isLocked: !game.allows("drop") });

@@ -14,7 +14,8 @@ import { button, copyLinkButton, fitSentence, sentenceOf, showOffer } from "./pa
 import { NEEDS_ALL_RULES, RuleLabel } from "./rules.js";
 import { compactionOf } from "./snapshots.js";
 import { Timers } from "./timers.js";
-import { LIST, Puzzles, isOfPuzzles } from "../puzzles/puzzles.js";
+import { LIST } from "../puzzles/attempts.js";
+import { Puzzles, isOfPuzzles } from "../puzzles/puzzles.js";
 
 /** @typedef {{from: number, to: number, label: string, refuses?: boolean, lost?: boolean}} Arrow */
 /** @typedef {Arrow & {id: number, held?: boolean, late?: boolean, due?: number}} Flight */
@@ -57,11 +58,11 @@ const KEYS = { ArrowRight: 1, ArrowDown: 1, PageDown: 1, ArrowLeft: -1, ArrowUp:
 export class Stage {
   /**
    * @param {(question: object) => Promise<Answer>} ask
-   * @param {import("../puzzles/types.js").Merge} merge stores the progress in the puzzles
+   * @param {import("../roster.js").Roster} roster has the students, and their progress in the puzzles
    * @param {boolean} canLeave whether there is a workbench behind the stage
    * @param {boolean} isOnWebSite whether other people can open the page at its address
    */
-  constructor(ask, merge, canLeave, isOnWebSite) {
+  constructor(ask, roster, canLeave, isOnWebSite) {
     this.ask = ask;
     this.canLeave = canLeave;
     this.isOpen = false;
@@ -101,7 +102,7 @@ export class Stage {
     this.without = h("button.link", { type: "button", hidden: true, onclick: () => this.press({ do: "next" }) }, "Continue without it");
     const close = () => this.close();
     const brand = () => (canLeave ? button(".plain.brand", "‹ Parley", close) : h("span.brand", {}, "Parley"));
-    this.puzzles = new Puzzles(ask, merge, this.addressBar, brand());
+    this.puzzles = new Puzzles(ask, roster, this.addressBar, brand());
     this.next = button(".main", "Next", () => this.step(1));
     this.drop = button("", "Drop the next message", () => this.press({ do: "lose" }));
     this.auto = button("", "Autoplay", () => this.pressAuto());
