@@ -35,7 +35,8 @@ func (v visitor) sees(words string) {
 // click waits for the last button or link that has some words.
 func (v visitor) click(words string) {
 	v.t.Helper()
-	el := fmt.Sprintf(`[...document.querySelectorAll("button, a, summary")].findLast((el) => el.checkVisibility() && !el.disabled && el.textContent.includes(%q))`, words)
+	el := fmt.Sprintf(`[...document.querySelectorAll("button, a, summary")]
+		.findLast((el) => el.checkVisibility() && !el.disabled && el.textContent.includes(%q))`, words)
 	v.Await("Boolean(" + el + ")")
 	v.run(el + ".click()")
 }
@@ -99,7 +100,8 @@ func (v visitor) predicts() {
 	v.listsExercises()
 	v.click("1. A commit")
 	v.sees("What will happen?")
-	v.run(`["5", "0", "adopted"].forEach((answer, i) => document.querySelectorAll(".predict fieldset")[i].querySelector("[value='" + answer + "']").click())`)
+	v.run(`["5", "0", "adopted"].forEach((answer, i) => document.querySelectorAll(".predict fieldset")[i]
+		.querySelector("[value='" + answer + "']").click())`)
 	v.click("See what happens")
 	v.sees("You said: adopted")
 }
@@ -151,7 +153,8 @@ func testOneStudent(t *testing.T, address string) {
 	v.follows("puzzles")
 	v.sees("Switch to Ben")
 	v.comesBack("0", "")
-	if got := browser.Eval[string](v.Tab, `JSON.stringify(localStorage)`); strings.Contains(got, "Ana") || strings.Contains(got, "p-elect") || strings.Contains(got, "secret-talks") {
+	got := browser.Eval[string](v.Tab, `JSON.stringify(localStorage)`)
+	if strings.Contains(got, "Ana") || strings.Contains(got, "p-elect") || strings.Contains(got, "secret-talks") {
 		t.Errorf("the browser still has work that was forgotten: %s", got)
 	}
 }
@@ -160,7 +163,8 @@ func testOneStudent(t *testing.T, address string) {
 const twoSwitches = `(() => {
 	const {work} = parley.workbench.opening.list.exercises[0], answers = {stored: "5", consents: "0", outcome: "adopted"};
 	const exercises = (hints) => ({[work.lesson]: {...work, answers, first_answers: answers, hints}});
-	const file = (student, text) => ({student, exercises: [{format: "parley-lesson", version: 1, lesson: text.split(".")[0], started: "2026-01-01T00:00:00Z", text}]});
+	const file = (student, text) => ({student, exercises: [{format: "parley-lesson", version: 1, lesson: text.split(".")[0],
+		started: "2026-01-01T00:00:00Z", text}]});
 	localStorage.store("parley.workbench", JSON.stringify({version: 2, owner: "", student: "Ana", exercises: exercises(1), text: "",
 		recent: [{title: "Secret talks", text: "scenario: secret-talks", at: 1}], others: [{owner: "b", student: "Ben", exercises: exercises(2)}]}));
 	localStorage.store("parley.puzzles", JSON.stringify({students: [file("ben", "p-split.6.t1t2t3d1d8"), file("Ana", "p-elect.9.t2n7"), file("", "p-three.1.t1")]}));

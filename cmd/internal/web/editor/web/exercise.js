@@ -103,7 +103,8 @@ export class Exercise {
       `Correct on the first try: ${asked.filter((q) => q.sign === "yes").length} of ${count(asked.length, "prediction")}.`),
       x.scene && h("p", {}, h("a.btn.main", { href: `#stage=${x.scene}` }, "Step through these logs")),
       next("See the outcome"), h("h3", {}, "Now change the file"), markdown(x.brief[1].replace(/^\d+/, "1"))]); // the first steps were for the command line
-    this.fill(parts.predictions, !predicting && asked.map((q) => [q.truth, q.says, q.right, q.options.length && q.now]), () => [h("h3", {}, "Your predictions"), h("ul", {}, asked.map((q) => this.prediction(q)))]);
+    this.fill(parts.predictions, !predicting && asked.map((q) => [q.truth, q.says, q.right, q.options.length && q.now]),
+      () => [h("h3", {}, "Your predictions"), h("ul", {}, asked.map((q) => this.prediction(q)))]);
     this.fill(parts.words, !predicting && own.length, () => [h("h3", {}, "In your own words"), own.map((q) => this.ownWords(q))]);
     this.fill(parts.hints, x.hints.length, () => [h("h3", {}, "Hints"), h("ol", {}, x.hints.map((text) => h("li", {}, text)))]);
     this.fill(parts.solved, x.solution,
