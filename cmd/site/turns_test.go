@@ -167,7 +167,8 @@ const twoSwitches = `(() => {
 		started: "2026-01-01T00:00:00Z", text}]});
 	localStorage.store("parley.workbench", JSON.stringify({version: 2, owner: "", student: "Ana", exercises: exercises(1), text: "",
 		recent: [{title: "Secret talks", text: "scenario: secret-talks", at: 1}], others: [{owner: "b", student: "Ben", exercises: exercises(2)}]}));
-	localStorage.store("parley.puzzles", JSON.stringify({students: [file("ben", "p-split.6.t1t2t3d1d8"), file("Ana", "p-elect.9.t2n7"), file("", "p-three.1.t1")]}));
+	localStorage.store("parley.puzzles", JSON.stringify({students: [file("ben", "p-split.6.t1t2t3d1d8"), file("Ana", "p-elect.9.t2n7"),
+		file("", "p-three.1.t1")]}));
 })()`
 
 func testWorkOfTwoSwitches(t *testing.T, address string) {
