@@ -8,7 +8,7 @@ import (
 )
 
 // release is the number of this release. Its tag in git has a "v" before it.
-const release = "0.22.0"
+const release = "0.23.0"
 
 // gitVersion is the commit, with "-dirty" if files were changed since. The Makefile and cmd/dist set
 // it. After a plain `go build`, it is "".
