@@ -82,10 +82,11 @@ func TestSearches(t *testing.T) {
 	// A beginner reads only the first hit.
 	for words, page := range map[string]string{
 		"install": "readme", "hand in": "docs-teachers-exercises", "I lost my work": "docs-scenarios-what-if", "commit index": "docs-glossary",
-		"--seed 3": "flags", "--log-level=debug": "flags", "max-chan": "flags",
+		"--seed 3": "flags", "--log-level=debug": "flags",
 	} {
 		finds(words, page, 1)
 	}
+	finds("max-chan", "flags", 40) // a part of a name
 	headings := browser.Eval[[]string](tab, `[...document.querySelectorAll("thead tr")].map((row) => row.textContent.replace(/\s+/g, " ").trim())`)
 	for page, queries := range searches {
 		for _, words := range queries {
