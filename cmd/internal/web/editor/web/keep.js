@@ -3,7 +3,8 @@
 // All tabs share what is stored. So a tab reads it before each change, and adds only its own news.
 //
 // All of it belongs to a student: {owner, student, exercises, puzzles, recent, ...file}, where owner is an id that
-// outlasts a change of the name. The student of a new page is stored at the top, and her classmates in others.
+// outlasts a change of the name, and joined has the ids of work that she has taken over.
+// The student of a new page is stored at the top, and her classmates in others.
 
 export const KEY = "parley.workbench";
 const PUZZLES_KEY = "parley.puzzles"; // where releases up to 0.22.0 stored the puzzles, with names of their own
@@ -98,6 +99,16 @@ export class Kept {
     return stored;
   }
 
+  /**
+   * clashWith returns the title of an exercise of this tab that cannot join a student's work, if there is one.
+   * @param {string} student
+   */
+  clashWith(student) {
+    const theirs = this.read().find((s) => isSameName(s.student, student));
+    const [work] = theirs ? addWork(theirs, Object.values({ ...this.own.exercises, ...this.exercises })) : []; // only a trial
+    return work && (work.title ?? work.lesson);
+  }
+
   /** addSaved adds the exercises of a saved file. No exercise may be open. It returns what addWork leaves out. */
   addSaved(saved) {
     this.changeWork(() => {}); // takes in the work of other tabs
@@ -126,7 +137,8 @@ export class Kept {
   /** ownIn finds this tab's student among the stored ones, or adds her. Another tab can have renamed her, or have added her anew. */
   ownIn(all) {
     const { owner, student } = this;
-    const own = all.find((s) => s.owner === owner) ?? all.find((s) => student && isSameName(s.student, student)) ?? complete({ owner, student });
+    const own = all.find((s) => s.owner === owner || listOf(s.joined).includes(owner)) ??
+      all.find((s) => student && isSameName(s.student, student)) ?? complete({ owner, student });
     if (!all.includes(own)) all.push(own);
     own.student ||= student; // the browser may have failed to store her name
     this.owner = own.owner;
@@ -268,7 +280,8 @@ function putFirst(all, next, stays) {
 function join(own, other) {
   setAside(other);
   for (const file of other.recent.toReversed()) add(own, file);
-  for (const work of addWork(own, Object.values(other.exercises))) add(own, anotherVersion(work));
+  addWork(own, Object.values(other.exercises)); // see clashWith
+  own.joined = [...listOf(own.joined), other.owner];
   own.puzzles.push(...other.puzzles);
 }
 

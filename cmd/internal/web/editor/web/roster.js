@@ -104,6 +104,8 @@ export class BrowserRoster {
   /** @param {string} student */
   async rename(student) {
     const { now } = this;
+    const clash = !now.student && this.kept.clashWith(student);
+    if (clash) throw new Error(`${student} has begun another version of “${clash}”; save this work under another name`);
     if (isSameName(student, now.student) || !isClassmate(now, student)) this.kept.rename(student);
     else if (now.student) throw new Error(`${student} has other work on this computer; switch to it first`);
     else await this.switchTo(student, true);
@@ -143,7 +145,7 @@ export class BrowserRoster {
       const notStored = merged.notStored ? `cannot read the puzzles in this browser's storage, so they were left unchanged: ${merged.notStored}`
         : isNew ? this.#write(puzzles) : "";
       this.#unstored = isNew && notStored ? puzzles : [];
-      return { ...merged, notStored };
+      return { ...merged, notStored, owner: kept.owner };
     }
   }
 

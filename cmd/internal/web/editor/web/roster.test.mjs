@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kept, KEY } from "./keep.js";
-import { keep, openGame } from "./puzzles/attempts.js";
+import { keep, markOf, openGame } from "./puzzles/attempts.js";
 import { BrowserRoster, isFirstName, mayClaim } from "./roster.js";
 
 const NAMES = ["Ana", "Ben", "Cy", "Di"];
@@ -209,4 +209,36 @@ test("a student stays while the page has the only copy of her puzzles", async ()
   assert.deepEqual(await tab.work(), nothing());
   await tab.roster.switchTo("Ana");
   assert.deepEqual((await tab.work()).puzzles, { "p-a": "p-a.1.a" });
+});
+
+/** anaAndUnnamed returns a tab with an unnamed exercise, in a browser that also has one of Ana's. */
+async function anaAndUnnamed(pack) {
+  newBrowser({ [KEY]: { exercises: { 1: { lesson: "1", pack, text: "", first_answers: { q: "a" }, passed_at: "now" } },
+    others: [{ owner: "a", student: "Ana", exercises: exercisesOf("1") }] } });
+  const tab = new Tab();
+  await tab.roster.progress.sync();
+  return tab;
+}
+
+test("work does not join a student who has begun another version of it", async () => {
+  const tab = await anaAndUnnamed("version 2");
+  await assert.rejects(tab.roster.rename("Ana"), /another version/);
+  assert.equal(new Tab().kept.exercises[1].passed_at, "now");
+});
+
+test("a second tab follows its work to the student who has claimed it", async () => {
+  const [tab, second] = [await anaAndUnnamed(), new Tab()];
+  await tab.roster.rename("Ana");
+  assert.equal(second.roster.now.student, "Ana");
+});
+
+test("a run in the history stays its student's, whatever her name", async () => {
+  newBrowser();
+  const { roster, kept } = new Tab();
+  const mark = async () => (await roster.progress.sync(), markOf({ scene: "p-a", clicks: "a" }, roster.progress));
+  const unnamed = await mark();
+  await roster.rename("Ana");
+  assert.equal(await mark(), unnamed);
+  await roster.forget([kept.owner], () => {});
+  assert.notEqual(await mark(), unnamed);
 });

@@ -18,7 +18,7 @@ export function linkTo({ id }) {
  * @param {Progress} progress
  */
 export function markOf({ scene, clicks }, progress) {
-  return JSON.stringify([progress.now.student, scene, clicks]);
+  return JSON.stringify([progress.now.owner ?? progress.now.student, scene, clicks]);
 }
 
 /**

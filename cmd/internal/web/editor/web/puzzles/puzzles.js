@@ -254,7 +254,8 @@ export class Puzzles {
       const props = { href: linkTo(puzzle), title, "aria-label": title, "aria-current": puzzle === present && "step" };
       return h(solved ? "a.puzzle-dot.done" : "a.puzzle-dot", props, String(puzzle.number));
     });
-    return [...dots, h("a.btn", { href: LIST }, "All puzzles"), button("", "Start again", () => this.startAgain())];
+    const again = this.game?.isOwn ? [button("", "Start again", () => this.startAgain())] : []; // on a link, it would seem to rewind that
+    return [...dots, h("a.btn", { href: LIST }, "All puzzles"), ...again];
   }
 
   /** @param {Game} game */

@@ -11,7 +11,7 @@
 /** @typedef {Change & {solved?: boolean}} Standing */
 /**
  * @typedef {{file: string, student: string, puzzles: Record<string, Standing>,
- *   store?: string, others?: string[], added?: number, notStored?: string, notOpened?: string}} Merged
+ *   store?: string, others?: string[], added?: number, notStored?: string, notOpened?: string, owner?: string}} Merged
  */
 /** @typedef {(question: object) => Promise<Merged>} Merge */
 
