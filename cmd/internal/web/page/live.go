@@ -41,6 +41,7 @@ type Live struct {
 	aside    []filmAside       // see SetDropped
 	politics *politics         // describes the plans after each move
 	captions *report.Captioner // describes each move in words
+	offers   *offers           // nil until a page with controls needs them after a move
 
 	typed      Typed
 	notes      []Note          // those that the page shows
@@ -110,6 +111,7 @@ func (l *Live) rebuild() {
 	l.heard, l.starting = make([]bool, len(l.capitals)), make([]bool, len(l.capitals))
 	l.lines, l.members, l.skipped, l.blocked = liveLines{}, liveMembers{}, 0, ""
 	l.aside, l.skips = nil, nil
+	l.offers = nil
 	l.politics = newPolitics(&model.Scenario{Charter: *l.charter, Start: l.charter.Start, Dating: l.words().Dating(),
 		UsesSeconds: l.typed.Seconds})
 	l.politics.conference.KnowOnlyRecord()
@@ -189,6 +191,7 @@ func (l *Live) take(e *terms.Entry) {
 	l.movedAt, l.movedIn = at, e.RaftTerm
 	var now happenings
 	l.politics.take(e, &now)
+	l.offers = nil
 	now.Agreements = l.politics.agreements()
 	now.Record = []filmEntry{entryOf(l.politics, e, at, l.capitals)}
 	item := &sim.Item{Kind: sim.ItemMove, At: e.Move.Time, RaftAt: at, Events: e.Result.Events, Capital: e.Move.Capital}
@@ -459,7 +462,7 @@ func (l *Live) news(generation, position int, hasControls bool) (event string, n
 	parts := slices.Clone(l.parts[position:])
 	parts[len(parts)-1].Course = l.course()
 	if hasControls {
-		parts[len(parts)-1].Offers = offersOf(l.politics.conference.State, l.politics.words)
+		parts[len(parts)-1].Offers = l.currentOffers()
 	}
 	data, _ := json.Marshal(parts) // text and finite numbers can always be encoded
 	return fmt.Sprintf("id: %d\nevent: more\ndata: %s\n\n", len(l.parts), data), len(l.parts), l.changed

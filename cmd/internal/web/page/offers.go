@@ -5,6 +5,7 @@ import (
 
 	"github.com/parley-sim/parley/node/support/terse"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/sim/report/wording"
 	"github.com/parley-sim/parley/sim/text"
 )
@@ -23,22 +24,33 @@ type planOffers struct {
 
 // extension has the arguments of "parley extend", and the capitals that can run it.
 type extension struct {
-	Text    string       `json:"text"`
-	Subject string       `json:"subject,omitempty"` // a plan or a step
-	For     terms.Moment `json:"for,omitzero"`
-	Version int          `json:"version,omitempty"` // only for a vote, so that a late move cannot extend the agreement
-	By      []string     `json:"by,omitempty"`
+	Text    string   `json:"text"`
+	Subject string   `json:"subject,omitempty"` // a plan or a step
+	For     string   `json:"for,omitempty"`
+	Version int      `json:"version,omitempty"` // only for a vote, so that a late move cannot extend the agreement
+	By      []string `json:"by,omitempty"`
 }
 
 // ampleTime reaches past any deadline, also that of an obligation which is long overdue.
 const ampleTime = 100 * 365 * terms.Day
+
+// currentOffers computes the offers once for each move, since that tries many moves.
+func (l *Live) currentOffers() *offers {
+	if l.offers == nil {
+		l.offers = offersOf(l.politics.conference.State, l.politics.words)
+	}
+	return l.offers
+}
 
 func offersOf(s *terms.State, w wording.Words) *offers {
 	all := &offers{Plans: map[string]planOffers{}}
 	members := terse.Each(s.Members(), func(c terms.Capital) string { return c.ID })
 	for _, v := range s.Plans() {
 		offer := func(words, step string, length terms.Moment, capitals []string) extension {
-			x := extension{Text: wording.Clean(words), Subject: v.ID, For: length}
+			x := extension{Text: wording.Clean(words), Subject: v.ID, For: length.String()}
+			if length.At == 0 {
+				x.For = scenarios.WriteValue(terms.Span(length.After)) // the command refuses a bare m
+			}
 			m := terms.Move{Verb: terms.VerbExtend, Plan: v.ID, Step: step, For: length.After, Until: length.At}
 			if step != "" {
 				x.Subject = step

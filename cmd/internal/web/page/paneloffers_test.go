@@ -9,6 +9,7 @@ import (
 
 	"github.com/parley-sim/parley/cmd/internal/tests/browser"
 	"github.com/parley-sim/parley/node/terms"
+	"github.com/parley-sim/parley/scenarios"
 	"github.com/parley-sim/parley/scenarios/model"
 	"github.com/parley-sim/parley/sim/simtest/depth"
 )
@@ -166,7 +167,7 @@ func TestOffersFollowTheRules(t *testing.T) {
 			return s.Apply(&m)
 		}
 		for range 15 {
-			plan, length := []string{"truce", "truce", "peace"}[r.IntN(3)], terms.Duration(1+r.IntN(2))*terms.Day
+			plan, length := []string{"truce", "truce", "peace"}[r.IntN(3)], []terms.Duration{30 * terms.Minute, terms.Day}[r.IntN(2)]
 			consent := terms.Move{Verb: terms.VerbConsent, Plan: plan}
 			moves := []terms.Move{consent, consent, consent, {Verb: terms.VerbVeto, Plan: plan},
 				{Verb: terms.VerbExtend, Plan: plan, For: length}, {Verb: terms.VerbExtend, Step: "retreat", For: length}}
@@ -189,9 +190,13 @@ func TestOffersFollowTheRules(t *testing.T) {
 				if slices.ContainsFunc(open[i].Needs, func(id string) bool { return !slices.Contains(x.By, id) }) {
 					t.Fatalf("seed %d: only %v can agree to %+v", seed, x.By, open[i])
 				}
+				length, err := scenarios.ReadLength(x.For)
+				if err != nil || strings.HasSuffix(x.For, "m") {
+					t.Fatalf("seed %d: parley extend would refuse --for %s (%v)", seed, x.For, err)
+				}
 				for _, id := range x.By {
 					after := s.Clone()
-					apply(after, terms.Move{Verb: terms.VerbExtend, Plan: open[i].Plan, Step: open[i].Step, Version: x.Version, For: x.For.After}, id)
+					apply(after, terms.Move{Verb: terms.VerbExtend, Plan: open[i].Plan, Step: open[i].Step, Version: x.Version, For: length}, id)
 					for _, left := range after.RequestsOn(open[i].Plan) {
 						if left.Kind == open[i].Kind && len(left.Agreed) != len(open[i].Agreed)+1 {
 							t.Fatalf("seed %d: when %s agrees, %+v becomes %+v", seed, id, open[i], left)
