@@ -18,7 +18,8 @@ func TestAFocusLeavesOutOtherPlans(t *testing.T) {
 	client, ctx := newCluster(t).clients["kyiv"], within(t, testTime)
 	for i := range plans {
 		draft := &terms.Draft{Procedure: "plain", Terms: []terms.Setting{{Term: "truce", Value: terms.Flag(true)}}}
-		if a, err := client.SubmitUntilKnown(ctx, terms.Move{Verb: terms.VerbPropose, Plan: fmt.Sprint("p", i), Draft: draft}); err != nil || a.Outcome != node.Recorded {
+		a, err := client.SubmitUntilKnown(ctx, terms.Move{Verb: terms.VerbPropose, Plan: fmt.Sprint("p", i), Draft: draft})
+		if err != nil || a.Outcome != node.Recorded {
 			t.Fatalf("proposal %d: got %+v, %v", i, a, err)
 		}
 	}
