@@ -20,7 +20,7 @@ func TestLinksLeaveAnAttemptAlone(t *testing.T) {
 		{`visit("p-elect.0.t2n7")` + timeOut(2) + stored, "p-elect.1.t1 false"},
 		{`visit("p-elect.0.t1")` + timeOut(2) + stored, "p-elect.1.t1 false"},
 		{`visit("p-elect.1.t1").then(() => click("Back"))` + timeOut(2) + stored, "p-elect.1.t1 false"}, // a classmate has the same moves
-		{`String(named("Start again"))`, "undefined"}, // it would seem to rewind the link
+		{`String(named("Start again"))`, "undefined"},                                                   // it would seem to rewind the link
 		{solution, "This link shows a solution"},
 		{`String(named("Next"))`, "undefined"},
 	})
