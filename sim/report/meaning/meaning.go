@@ -1,5 +1,5 @@
-// Package meaning tells whether two values of a term are spellings of the same thing.
-// Only reports ask it: it never decides a vote, and knows nothing of plans or runs.
+// Package meaning tells whether two values of a term are spellings of the same thing. It never decides a vote, and knows nothing of runs.
+// This package serves the parley command. To read a report, use [github.com/parley-sim/parley/sim/report].
 package meaning
 
 import (
