@@ -236,7 +236,7 @@ func (g *Game) Skip(length terms.Duration) error {
 	return err
 }
 
-// Type adds a step at the next free second, and goes there. After an error, nothing has changed.
+// Type adds a step at the next free time, and goes there. After an error, nothing has changed.
 func (g *Game) Type(step Step) error {
 	before, at := g.Script.Played, g.At.FreeAfter(g.Now)
 	if at > g.Script.lastInstant() {

@@ -129,6 +129,62 @@ func TestAPlayHasTheRecordOfItsReplay(t *testing.T) {
 	}
 }
 
+// latecomer waits until nothing more is due, and then makes its statements.
+type latecomer struct{ typist }
+
+func (p *latecomer) Turn() error {
+	if p.game.IsOver() && len(p.game.Script.Steps) < p.left {
+		return p.game.Type(Step{Keys: "say: late, by: south"})
+	}
+	p.game.Next()
+	return nil
+}
+
+func TestStepsAfterAFaultAndADeadlineKeepTheRecord(t *testing.T) {
+	bubble.EnableSeed()
+	const file = `format: 2
+capitals: [north, south, isle]
+%s
+script:
+  - {at: 0h, propose: truce, by: isle}
+  - {at: 1h, crash: north, for: 1h}
+`
+	for _, keys := range []string{
+		"procedure: {rule: unanimous, window: 5d}",
+		"procedure: {rule: unanimous, window: 35d}",
+		"procedure: {rule: unanimous, window: 5d}\nhorizon: 5d2m",
+	} {
+		text, p := fmt.Appendf(nil, file, keys), &latecomer{typist{left: 3}}
+		p.game = &Game{Script: must(NewScript(must(scenarios.Parse("s.yaml", text)), text, 1, "")), Player: p}
+		played, err := p.game.Play(t.Context(), sim.Options{})
+		if err != nil {
+			t.Fatalf("%s: %v", keys, err)
+		}
+		again, _, err := edit.ParseWith("s.yaml", p.game.Script.Text, "--with", p.game.Script.Steps...)
+		if must(sim.PlayVariant(t.Context(), must(again, err), sim.Options{})).RecordHash != played.RecordHash {
+			t.Errorf("%s: the replay of %q has another record:\n%s", keys, p.game.Script.Steps, &p.out)
+		}
+	}
+}
+
+func TestAStepAfterAFaultComesBeforeTheNextDeadline(t *testing.T) {
+	s := must(scenarios.Parse("s.yaml", []byte(`format: 2
+capitals: [north, south, isle]
+procedure: {rule: unanimous, window: 3630s}
+script: [{at: 0h, propose: truce, by: isle}, {at: 1h, crash: north}]
+`)))
+	var free, deadline terms.Instant
+	must(sim.PlayVariant(t.Context(), s, sim.Options{Pause: func(p *sim.Pause) error {
+		if p.Deadline != nil {
+			free, deadline = p.FreeAfter(p.Now), *p.Deadline
+		}
+		return nil
+	}}))
+	if free <= s.Start.Add(terms.Hour) || free > deadline {
+		t.Errorf("a step after the crash gets the time %s, and the vote closes at %s", free, deadline)
+	}
+}
+
 func checkRows(t *testing.T, r *sim.Report, out string) {
 	t.Helper()
 	for _, it := range r.Timeline {
