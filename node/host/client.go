@@ -183,7 +183,7 @@ func (c *Client) AddNewcomers(ctx context.Context) {
 		if v.API != "" && !v.Expelled && !slices.ContainsFunc(c.Peers, func(p Peer) bool { return p.Capital == v.ID }) {
 			_, _ = c.AddPeer(v.ID, v.API) // after an error, the capital is left out
 		}
-		if len(c.local) > 1 && c.local[v.ID] == nil && !v.Expelled {
+		if c.local[v.ID] == nil && !v.Expelled {
 			c.addSettingsOf(v.ID)
 		}
 	}

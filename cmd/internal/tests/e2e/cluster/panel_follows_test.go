@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"os"
 	"path/filepath"
 	"runtime"
 	"testing"
@@ -57,4 +58,23 @@ func TestThePanelFollowsANewcomer(t *testing.T) {
 	m.Want(0, "propose truce --set zone=wide --as oslo")
 	p.awaitText(".moves", "on truce v1")
 	p.awaitText(".faults h2", "Oslo's node leader")
+}
+
+func TestThePanelOfASingleFounderShowsThatANewcomerIsPaused(t *testing.T) {
+	skipIfShort(t)
+	if runtime.GOOS == "windows" {
+		t.Skip("NOT RUN: Windows cannot pause a process")
+	}
+	m := harness.LocalCluster{T: t, Folder: filepath.Join(t.TempDir(), "talks")}
+	file := filepath.Join(t.TempDir(), "alone.yaml")
+	if err := os.WriteFile(file, []byte("format: 2\ncapitals: [north]\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	p := openPanel(t, "--data", m.Folder, file)
+	m.Want(0, "admit oslo --non-voter --as north")
+	p.press("Oslo")
+	p.run("Pause")
+	p.awaitText(".bar .trouble", "Paused: Oslo.")
+	p.run("Resume")
+	p.Await(`document.querySelector(".bar .trouble").hidden`)
 }
