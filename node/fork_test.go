@@ -198,3 +198,17 @@ func TestForkedLeader(t *testing.T) {
 		}
 	})
 }
+
+// A restored node can enter the new history while it waits for the answers that tell it that the others have begun.
+func TestANodeThatHasEnteredTheHistoryWasNotRestoredAlone(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := forkedCluster(t, 1, 1, 1)
+		c.start("kyiv", "london")
+		defer c.stop()
+		c.say("london", "after")
+		london := c.nodes["london"]
+		if err := london.stopIfRestoredAlone([]string{"kyiv"}); err != nil || london.Stats().Forked != "" {
+			t.Errorf("got the error %v, and london has forked with the reason %q", err, london.Stats().Forked)
+		}
+	})
+}
