@@ -36,7 +36,7 @@ jobs:
     container:
       image: golang:1.27-bookworm
       options: --privileged --init --shm-size 2g # for mounts and network namespaces, detached nodes, and browsers
-    timeout-minutes: 70
+    timeout-minutes: 180 # the lane "long" takes over two hours at full depth on two processors
     env:
       FULL: ${{ (github.event_name == 'schedule' || github.ref_type == 'tag') && 'full' || '' }}
     steps:
