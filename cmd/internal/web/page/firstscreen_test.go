@@ -67,11 +67,15 @@ const onTheBar = `[...document.querySelectorAll(".timeline text.plain")].filter(
 	return bar && label.getBBox().y + 1 < bar.y + bar.height;
 }).map((label) => label.textContent).join(", ")`
 
-// overlaps counts the pairs of marks, and of faults, that lie on each other.
+// overlaps counts the pairs of marks, and of faults, that lie on each other. Two marks with two ends of faults
+// between them do not count: to share a spot, one would have to stand on the wrong side of a fault.
 const overlaps = `[".move rect", "rect.trouble:not(.stalled)"].flatMap((kind) => {
 	const boxes = [...document.querySelectorAll(".timeline " + kind)].map((el) => el.getBoundingClientRect());
 	const cross = (a, b) => a.left + 2 < b.right && b.left + 2 < a.right && a.top + 2 < b.bottom && b.top + 2 < a.bottom;
-	return boxes.flatMap((a, i) => boxes.slice(i + 1).filter((b) => cross(a, b)));
+	const faults = [...document.querySelectorAll(".timeline rect.trouble:not(.stalled)")].map((el) => el.getBoundingClientRect());
+	const ends = kind === ".move rect" ? faults.flatMap(({left, right}) => [left, right]) : [];
+	const keepOrder = (a, b) => ends.filter((x) => a.x + a.width / 2 - 1 <= x && x <= b.x + b.width / 2 + 1).length >= 2;
+	return boxes.flatMap((a, i) => boxes.slice(i + 1).filter((b) => cross(a, b) && !keepOrder(a, b)));
 }).length`
 
 // TestFirstScreens opens the pages of the library, and of seeded runs with faults, on a laptop and on a phone.
