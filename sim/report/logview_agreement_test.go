@@ -57,7 +57,7 @@ func TestAColumnOfAllNodesCountsThem(t *testing.T) {
 
 // The line is about the whole logs, even if the table shows only their first entry.
 func TestTheLogAgreesWithTheRunAboutWhoIsBehind(t *testing.T) {
-	for _, seed := range depth.Seeds(uint64(30)) {
+	for _, seed := range depth.Seeds(uint64(30), 10) {
 		story := grown.Several(seed) + fmt.Sprintf("  - {at: %dh, %s: hill}\n", 20+7*seed, []string{"crash", "isolate"}[seed%2])
 		s, err := scenarios.Parse("several.yaml", []byte(story))
 		if err != nil {
@@ -68,7 +68,7 @@ func TestTheLogAgreesWithTheRunAboutWhoIsBehind(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		view := report.LogViewAt(r, events, r.EndedAt+1)
+		view := report.LogViewAt(r, events, r.EndedAt.Add(terms.Minute)) // after a repair, a node needs some seconds to catch up
 		for n := range view.Nodes {
 			view.Nodes[n].Entries = view.Nodes[n].Entries[:1]
 		}

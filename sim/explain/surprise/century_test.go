@@ -68,11 +68,11 @@ func faring(r *sim.Report) string {
 
 func wantSameACenturyLater(t *testing.T, story string, start terms.Instant) {
 	t.Helper()
-	later := playFrom(t, story, start.Add(century))
-	if later == nil {
+	early, later := playFrom(t, story, start), playFrom(t, story, start.Add(century))
+	if early == nil || later == nil {
 		return
 	}
-	if got, want := faring(playFrom(t, story, start)), faring(later); got != want {
+	if got, want := faring(early), faring(later); got != want {
 		t.Errorf("from %s:\n%s\na century later:\n%s\nstory:\n%s", start, got, want, story)
 	}
 }

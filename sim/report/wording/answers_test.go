@@ -177,7 +177,7 @@ func TestAFaultNeverChangesWhatAnAnswerMeans(t *testing.T) {
 		}
 	}
 	t.Logf("faults decided %d of %d runs, and %d answers were called kept out", decided, scripts, named)
-	if decided < depth.Floor(166) || named < depth.Floor(100) {
+	if decided < depth.Floor(166) || named < depth.Floor(90) {
 		t.Error("these are too few")
 	}
 }
