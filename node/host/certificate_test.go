@@ -2,6 +2,7 @@ package host_test
 
 import (
 	"errors"
+	"io"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -50,7 +51,8 @@ func TestAReplacedCertificateIsRefused(t *testing.T) {
 
 	elsewhere := clientOf(t, &withOld, london) // london learns of the new certificate from kyiv's node
 	for ctx := patiently(t); ; host.Pause(ctx, 20*time.Millisecond) {
-		if _, err = elsewhere.Record(ctx, 1, 0, node.Local); err != nil {
+		_, err = elsewhere.Record(ctx, 1, 0, node.Local)
+		if err != nil && !errors.Is(err, io.ErrUnexpectedEOF) { // a response that is under way at that moment is cut off
 			break
 		}
 	}
